@@ -140,6 +140,10 @@ export const parts = {
     what: 'Verifying replicas: damaged files are found, located and repaired, and busy healthy streams are equal',
     ...onServers('real', 'src/testing/verification'),
   },
+  fleet: {
+    what: 'An account with 10,400 consumers: read at each level of access, one followed on screen, one acted on',
+    ...onServers('real', 'src/engine/large-account'),
+  },
   maintenance: {
     what: 'Restarts through the pages under traffic: no message lost or doubled, no long pause, no webhook message',
     ...checks('maintenance.check'),

@@ -1,8 +1,7 @@
 import type { Clock } from '../domain/base/clock';
-import { keepIdentity } from '../domain/base/equality';
 import type { AccountId, DomainName, ServerName } from '../domain/base/ids';
 import type { ClusterFacts } from '../domain/cluster/facts/facts';
-import { shortestPeriods, type ConnectionState, type Observation } from '../domain/replies/observation';
+import type { ConnectionState, Observation } from '../domain/replies/observation';
 import type { NamedAccount } from '../domain/session/access/account-prefix';
 import type { Identity } from '../domain/session/access/identity';
 import type { PollLimits } from '../domain/session/installation/poll-limits';
@@ -14,7 +13,6 @@ import { greetCluster } from './access/greeting';
 import type { DiscoveryProblem } from './access/identity';
 import type { Tenancy } from './access/tenancy';
 import { protocolPings } from './api/account-pings';
-import { apiCost } from './api/api-cost';
 import { ApiPolls } from './api/api-polls';
 import { ConsumerLookups, holderOf } from './api/consumer-lookups';
 import { ConnectionMonitor } from './connection-monitor';
@@ -23,20 +21,15 @@ import type { IntakeRecording } from './intake/recording';
 import { HealthPoll } from './polls/health-poll';
 import { LivenessPoll } from './polls/liveness-poll';
 import { RaftPoll, type WatchedGroup } from './polls/raft-poll';
+import { Schedule } from './polls/schedule';
 import { StreamRounds } from './polls/stream-rounds';
-import {
-  hasOtherConsumers,
-  nothingShown,
-  type FreshScope,
-  type ShownStreams,
-  type StreamSource,
-} from './polls/stream-source';
+import type { FreshScope, ShownStreams, StreamSource } from './polls/stream-source';
 import { TargetedRefresh } from './polls/targeted-refresh';
-import { createTiers, periodsOf, type Tiers } from './polls/tiers';
+import type { Tiers } from './polls/tiers';
 import { TopologyPoll } from './polls/topology-poll';
-import { UnreadConfigurations, type UnreadStream } from './polls/unread-configurations';
-import { costOfAll, PollBudget } from './rounds/budget';
-import type { AfterPoll, Cadence } from './rounds/cadence';
+import type { UnreadStream } from './polls/unread-configurations';
+import { PollBudget } from './rounds/budget';
+import type { Cadence } from './rounds/cadence';
 import { HeavyRequestQueue } from './rounds/heavy-request-queue';
 import { statsz, summary } from './rounds/requests';
 import { Roster } from './rounds/roster';
@@ -82,17 +75,12 @@ export class Collector {
   readonly #topology: TopologyPoll;
   readonly #raft: RaftPoll;
   readonly #health: HealthPoll;
-  readonly #unreadConfigurations: UnreadConfigurations;
+  readonly #schedule: Schedule;
   /** Polls outside the tiers. They pause in a hidden tab. */
   readonly #whenVisible: readonly Cadence[];
   readonly #tiers: Tiers;
   #started = false;
   #visible = true;
-  #details = nothingShown;
-  #periods = shortestPeriods;
-  #hasConsumerList = false;
-  #placed = false;
-  #streamTotal = 0;
 
   constructor(deps: CollectorDeps) {
     this.ownConnections = new Map(deps.tenancy && [[deps.tenancy.account.id, deps.transport]]);
@@ -104,14 +92,14 @@ export class Collector {
     this.#access = new AccountAccessProbe({
       ...roundDeps,
       pattern: deps.accountPrefix,
-      unreported: (account, names) => (this.#placed ? this.#index.unreported(account, names) : []),
+      unreported: (account, names) => (this.#schedule.isPlaced ? this.#index.unreported(account, names) : []),
     });
     this.#targeted = new TargetedRefresh(clock, {
       meta: () => this.freshSummary(),
-      accounts: (accounts) => this.#refreshStreams(accounts),
-      everything: () => this.#refreshStreams(null),
-      consumers: () => this.#visible && this.#placed && this.#tiers.configuration.hasten(),
-      isWatched: (account) => this.#details.accounts.has(account),
+      accounts: (accounts) => this.#schedule.refreshStreams(accounts),
+      everything: () => this.#schedule.refreshStreams(null),
+      consumers: () => this.#visible && this.#schedule.isPlaced && this.#tiers.configuration.hasten(),
+      isWatched: (account) => this.#schedule.shown.accounts.has(account),
       onError: deps.onError,
     });
     const api = deps.tenancy?.api;
@@ -132,7 +120,7 @@ export class Collector {
       },
       onJoining: () => this.#targeted.peerExpected(),
       onRound: (result) => {
-        this.#tellPeriods();
+        this.#schedule.tellPeriods();
         return this.#link.round(result);
       },
     });
@@ -154,31 +142,17 @@ export class Collector {
     this.#streams = api
       ? new ApiPolls({ ...common, lookups, api, facts: () => deps.facts().api })
       : new StreamRounds({ ...common, lookups, index: this.#index });
-    this.#unreadConfigurations = new UnreadConfigurations(
-      clock,
-      (account) => this.#streams.fresh(1, { account }),
-      deps.onError,
-    );
     this.#topology = new TopologyPoll({ ...common, servers: () => this.#roster.known().size });
-    this.#tiers = createTiers(
-      {
-        ...common,
-        needsPlacement: () => isBlind || this.#link.isNew || this.#liveness.hasJustReturned,
-        hasDetails: () => this.#details.accounts.size > 0,
-        hasConsumerList: () => this.#hasConsumerList,
-        hasUnresponsivePeer: () => this.#roster.hasUnresponsivePeer(),
-        isAccessOpen: () => this.#access.isOpen,
-      },
-      {
-        liveness: () => this.#liveness.run(),
-        summary: () => this.#summary(),
-        placement: () => this.#placement(),
-        configuration: () => this.#configuration(),
-        details: () => this.#streams.details(this.#details),
-        consumers: () => this.#streams.consumers(this.#details),
-        names: () => this.#names(),
-      },
-    );
+    this.#schedule = new Schedule({
+      ...common,
+      streams: this.#streams,
+      index: this.#index,
+      access: this.#access,
+      isListed: api !== undefined,
+      liveness: () => this.#liveness.run(),
+      needsPlacement: () => isBlind || this.#link.isNew || this.#liveness.hasJustReturned,
+    });
+    this.#tiers = this.#schedule.tiers;
     // A tenant is not meant to have these.
     const denied = (what: string) => () => deps.tenancy ?? this.#miss(what);
     this.#raft = new RaftPoll({ ...common, onDenied: denied('RAFTZ') });
@@ -230,7 +204,7 @@ export class Collector {
     this.#abort.abort();
     this.#link.stop();
     this.#targeted.stop();
-    this.#unreadConfigurations.stop();
+    this.#schedule.unreadConfigurations.stop();
     [...Object.values(this.#tiers), ...this.#whenVisible].forEach((cadence) => cadence.stop());
   }
 
@@ -243,23 +217,17 @@ export class Collector {
 
   /** Sets the streams and consumers that are on screen. */
   setDetails(shown: ShownStreams): void {
-    const added = [...shown.accounts].some((account) => !this.#details.accounts.has(account));
-    const hasOthers = hasOtherConsumers(shown, this.#details);
-    this.#details = shown;
-    if ((added || hasOthers) && this.#started) this.#tiers.consumers.kick();
-    if (added && this.#started) this.#tiers.details.kick();
+    this.#schedule.show(shown, this.#started);
   }
 
   /** Sets whether the list of all consumers is on screen. */
   setConsumerList(watched: boolean): void {
-    const isOpened = watched && !this.#hasConsumerList;
-    this.#hasConsumerList = watched;
-    if (isOpened && this.#placed) this.#tiers.configuration.hasten();
+    this.#schedule.showConsumerList(watched);
   }
 
   /** Sets the new streams whose configuration has not been reported yet. */
   setUnread(streams: Iterable<UnreadStream>): void {
-    if (this.#visible) this.#unreadConfigurations.seen(streams);
+    if (this.#visible) this.#schedule.unreadConfigurations.seen(streams);
   }
 
   /** Sets whether the topology is on screen, and therefore polled every few seconds. */
@@ -287,7 +255,7 @@ export class Collector {
   async refresh(): Promise<void> {
     await this.#liveness.run();
     await this.freshSummary();
-    await this.#placement();
+    await this.#schedule.placement();
     this.#tiers.configuration.kick();
     this.#tiers.names.kick();
   }
@@ -321,43 +289,6 @@ export class Collector {
     return [...names].map(([id, name]) => ({ id, name, ...this.#access.tried(id) }));
   }
 
-  async #summary(): Promise<AfterPoll> {
-    const before = this.#streamTotal;
-    const rounds = [await this.#rounds.ask(summary())];
-    this.#streamTotal = this.#index.replicaCount();
-    // New streams may belong to an account that is not known yet.
-    if (!this.#streams.fitsOneRequest && before !== 0 && before !== this.#streamTotal) {
-      rounds.push(await this.#rounds.ask(summary(true)));
-      this.budget.charge(await this.#streams.unread());
-    }
-    return costOfAll(this.budget, rounds);
-  }
-
-  async #placement(): Promise<AfterPoll> {
-    const cost = await this.#streams.placement();
-    // Placement comes first because the configuration is ten times as large.
-    const isFirst = !this.#placed;
-    this.#placed = true;
-    if (isFirst) [this.#tiers.configuration, this.#tiers.names].forEach((tier) => tier.kick());
-    return cost;
-  }
-
-  async #configuration(): Promise<AfterPoll> {
-    const cost = await this.#streams.configuration();
-    this.#unreadConfigurations.asked();
-    return cost;
-  }
-
-  async #names(): Promise<AfterPoll> {
-    if (this.#deps.tenancy?.api) return 'wait';
-    await this.#access.probe(this.#index.accounts(), true);
-    return apiCost(this.budget, await this.#access.names());
-  }
-
-  async #refreshStreams(accounts: ReadonlySet<AccountId> | null): Promise<void> {
-    if (!(await this.#streams.changed(accounts, this.#details))) this.#tiers.placement.kick();
-  }
-
   #observed(observations: readonly Observation[], urgent: boolean): void {
     for (const observation of observations) {
       this.#roster.observe(observation);
@@ -380,15 +311,9 @@ export class Collector {
       ? [...Object.values(others), ...this.#whenVisible]
       : [alive, totals, ...(this.#link.isNew ? [placement] : [])];
     tiers.forEach((tier) => tier.kick());
-    if (!this.#visible || !this.#placed) return;
+    if (!this.#visible || !this.#schedule.isPlaced) return;
     if (this.#link.isNew) configs.kick();
     else configs.hasten();
-  }
-
-  #tellPeriods(): void {
-    const periods = keepIdentity(this.#periods, periodsOf(this.#tiers));
-    if (periods !== this.#periods) this.#take({ kind: 'periods', at: this.#deps.clock.now(), periods }, false);
-    this.#periods = periods;
   }
 
   #miss(what: string): void {

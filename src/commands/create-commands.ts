@@ -2,6 +2,7 @@ import type { AccountQueryRequest } from '../contract/contract';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
 import type { ActingTenant, CommandPort, ConfirmedPlan, Plan } from '../domain/actions/commands/command';
 import { changesPeers } from '../domain/actions/rules/actions';
+import { shortestPeriods } from '../domain/replies/observation';
 import type { OpError } from '../domain/session/access/errors';
 import { err, ok } from '../lib/result';
 import { runAccountQuery } from './account/run-query';
@@ -13,7 +14,7 @@ import { actingFor, runAudited } from './audited';
 import type { CommandDeps } from './deps';
 import { EvacuationDriver } from './evacuation-driver';
 import { runRescue } from './rescue';
-import { planNow, runCommand, send, type Deliver } from './run';
+import { planNow, planUnattended, runCommand, send, type Deliver } from './run';
 import { Mover } from './streaming/mover';
 import { tenantPipelines } from './tenant-pipeline';
 import { verifyStream, type VerifyOrder } from './verification/verify-stream';
@@ -31,7 +32,9 @@ export function createCommands(given: CommandDeps) {
   const actions: CommandPort = {
     plan: async (command, tenant) => {
       const deps = pipelineOf(tenant);
-      return withAuditOutage(deps, await planNow(deps, command));
+      // Polls that the budget has slowed down do not keep a dialog's plan recent enough.
+      const isSlow = (deps.model()?.periods.streams ?? 0) > shortestPeriods.streams;
+      return withAuditOutage(deps, await (isSlow ? planUnattended : planNow)(deps, command));
     },
     run: async (confirmed, signal, person, tenant) => {
       // An accepted request cannot be undone, so aborting only works before sending.

@@ -73,11 +73,11 @@ export class ListedReplay extends Replay {
     this.then(this.ms, [{ ...this.#now, askedAt: at(this.ms - askedAgo), what: 'streams', items }]);
   }
 
-  /** The one consumer of the stream `S`, with the group of this item. */
-  tellConsumer(like: Item): void {
-    const item = like.kind === 'reported' ? { ...like, detail: aConsumer('C', { group: like.detail.group }) } : like;
-    const streams = new Map([[streamName('S'), new Map([[consumerName('C'), item]])]]);
-    this.then(this.ms, [{ ...this.#now, what: 'consumers', streams }]);
+  /** The one consumer that a list of the stream `S` has, with the group of this item. */
+  tellConsumer(like: Item, name = 'C', total = 1): void {
+    const item = like.kind === 'reported' ? { ...like, detail: aConsumer(name, { group: like.detail.group }) } : like;
+    const streams = new Map([[streamName('S'), new Map([[consumerName(name), item]])]]);
+    this.then(this.ms, [{ ...this.#now, what: 'consumers', streams, totals: new Map([[streamName('S'), total]]) }]);
   }
 
   #ping(): readonly Observation[] {

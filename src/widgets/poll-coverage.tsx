@@ -1,5 +1,5 @@
+import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { shortestPeriods, type PollPeriods } from '../domain/replies/observation';
-import { useCluster } from '../state/cluster/use-rows';
 import { formatDuration } from '../text/format';
 import { Chip } from '../ui/chip';
 import { Notice } from '../ui/notice';
@@ -7,9 +7,14 @@ import { Tooltip } from '../ui/tooltip';
 import { useTranslation } from '../ui/translate';
 
 /** Says how old a list may be, once the poll budget has made that longer than in a small cluster. */
-export function PeriodChip({ of }: { readonly of: keyof PollPeriods }) {
+export function PeriodChip({
+  cluster,
+  of,
+}: {
+  readonly cluster: Pick<ClusterModel, 'link' | 'periods'> | null;
+  readonly of: keyof PollPeriods;
+}) {
   const { t } = useTranslation();
-  const cluster = useCluster();
   if (cluster?.link !== 'live' || cluster.periods[of] <= 2 * shortestPeriods[of]) return null;
   return (
     <Tooltip text={t('model:period.why')}>
@@ -23,9 +28,9 @@ export function PeriodChip({ of }: { readonly of: keyof PollPeriods }) {
 }
 
 /** Says that consumers are left out of the polls, if any are. */
-export function OmittedConsumers() {
+export function OmittedConsumers({ cluster }: { readonly cluster: Pick<ClusterModel, 'summary'> | null }) {
   const { t } = useTranslation();
-  const consumers = useCluster()?.summary.omittedConsumers;
+  const consumers = cluster?.summary.omittedConsumers;
   if (consumers === undefined) return null;
   return (
     <Notice tone="unknown" title={t('model:omitted.title', { consumers })}>

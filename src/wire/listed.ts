@@ -28,9 +28,10 @@ export const listedStreams = apiFamily('STREAM.LIST', (reply) =>
 );
 
 /** `$JS.API.CONSUMER.LIST`, for the model. */
-export const listedConsumers = apiFamily('CONSUMER.LIST', (reply) =>
-  pageOf(reply, 'consumers', consumerDetail, named(consumerName)),
-);
+export const listedConsumers = apiFamily('CONSUMER.LIST', (reply) => ({
+  items: pageOf(reply, 'consumers', consumerDetail, named(consumerName)),
+  total: optional(reply, 'total', size, 0),
+}));
 
 /** Only what is needed to ask for the rest of either list. `unplaced`: a stream that does not name its server. */
 export const listHead = apiFamily('LIST', (reply) => {

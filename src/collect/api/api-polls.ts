@@ -2,6 +2,7 @@ import { consumerPlace, streamPlace, type AccountId, type ServerName, type Strea
 import type { ApiFacts, ListedStream } from '../../domain/cluster/facts/api-facts';
 import type { Observation, RequestKind } from '../../domain/replies/observation';
 import { sleep } from '../../lib/waiting';
+import { ListPace } from '../polls/list-pace';
 import type { FreshScope, ShownConsumers, ShownStreams, StreamSource } from '../polls/stream-source';
 import type { PollBudget, PollCost } from '../rounds/budget';
 import type { Priority } from '../rounds/heavy-request-queue';
@@ -34,6 +35,7 @@ const maxConsumersAtOnce = 256;
 export class ApiPolls implements StreamSource {
   readonly #deps: ApiPollsDeps;
   readonly #reader: ApiReader;
+  readonly #pace: ListPace;
   /** The streams that advisories have named, and whether only for their consumers. */
   readonly #changed = new Map<StreamName, 'stream' | 'consumers'>();
   /** The streams whose consumers are due, in order. */
@@ -47,6 +49,7 @@ export class ApiPolls implements StreamSource {
 
   constructor(deps: ApiPollsDeps) {
     this.#deps = deps;
+    this.#pace = new ListPace(deps.clock, deps.budget);
     this.#reader = new ApiReader(deps);
   }
 
@@ -90,7 +93,8 @@ export class ApiPolls implements StreamSource {
 
   async consumers({ consumers }: ShownStreams): Promise<PollCost> {
     let cost = 0;
-    for (const shown of consumers.slice(0, maxSingleReads)) cost += await this.#readCrowded(shown);
+    for (const shown of consumers.slice(0, maxSingleReads))
+      cost += (await this.#pace.run(shown, () => this.#readCrowded(shown))) ?? 0;
     return cost;
   }
 

@@ -2,7 +2,7 @@ import type { Clock } from '../../domain/base/clock';
 import { serverName, type ServerName, type StreamName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { isToken } from '../../domain/base/token';
-import { err, ok } from '../../lib/result';
+import { err } from '../../lib/result';
 import { withTimeout } from '../../lib/waiting';
 import type { Transport } from '../../transport/transport';
 import { listedStreamInfo } from '../../wire/listed';

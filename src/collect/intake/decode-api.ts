@@ -5,7 +5,7 @@ import type { Observation } from '../../domain/replies/observation';
 import type { GroupFacts } from '../../domain/replies/raft';
 import { ok } from '../../lib/result';
 import type { Decoded } from '../../wire/decoded';
-import { listedConsumerInfo, listedConsumers, listedStreamInfo, listedStreams, listHead } from '../../wire/listed';
+import { listedConsumerInfo, listedConsumers, listedStreamInfo, listedStreams } from '../../wire/listed';
 
 /** Raw replies of an account's API. `host`: the server of assets that name none, as on a standalone server. */
 export type ApiEntry =
@@ -38,14 +38,16 @@ export function decodeApi(entry: ApiEntry): Decoded<ApiReport> {
     return ok({ what: 'streams', askedAt, at, items: new Map(onHost(items, host)) });
   }
   const streams = new Map<StreamName, ConsumerItems>();
+  const totals = new Map<StreamName, number>();
   for (const { stream, payload } of entry.replies) {
     const page = listedConsumers.read(payload);
     if (!page.ok) return page;
     const items = streams.get(stream) ?? new Map<ConsumerName, ListedItem<ReportedConsumer>>();
-    for (const [name, item] of onHost(page.value, host)) items.set(name, item);
+    for (const [name, item] of onHost(page.value.items, host)) items.set(name, item);
+    totals.set(stream, Math.max(page.value.total, totals.get(stream) ?? 0));
     streams.set(stream, items);
   }
-  return ok({ what: 'consumers', askedAt, at, streams });
+  return ok({ what: 'consumers', askedAt, at, streams, totals });
 }
 
 /** One consumer's `CONSUMER.INFO` or, without a consumer, all pages of its stream's `CONSUMER.LIST`. */
@@ -65,26 +67,21 @@ export function decodeLookup({
   pages,
 }: LookupEntry): Decoded<readonly Observation[]> {
   const items: ConsumerItems = new Map();
+  let total = 0;
   for (const payload of pages) {
     if (consumer === null) {
       const page = listedConsumers.read(payload);
       if (!page.ok) return page;
-      for (const [name, item] of page.value) items.set(name, item);
+      for (const [name, item] of page.value.items) items.set(name, item);
+      total = Math.max(total, page.value.total);
     } else {
       const item = listedConsumerInfo(payload);
       if (item === null) return ok([]);
       items.set(consumer, item);
     }
   }
-  // A deletion between two pages shifts another consumer out of both.
-  const totals = new Set(pages.length > 1 ? pages.map(totalOf) : [items.size]);
-  const isAll = consumer === null && totals.size === 1 && totals.has(items.size);
+  const isAll = consumer === null && items.size >= total;
   return ok([{ kind: 'lookup', askedAt, at, stream, items: new Map(onHost(items, host)), isAll }]);
-}
-
-function totalOf(page: Uint8Array): number {
-  const head = listHead.read(page);
-  return head.ok ? head.value.total : NaN;
 }
 
 function onHost<Name, Detail extends { readonly group: GroupFacts | null }>(

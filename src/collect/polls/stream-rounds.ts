@@ -8,6 +8,7 @@ import type { Priority } from '../rounds/heavy-request-queue';
 import { maxReplicasPerRequest } from '../rounds/periods';
 import { accountStreams, configuration, placement, summary, type ReadDepth } from '../rounds/requests';
 import type { RoundResult, RoundSpec } from '../rounds/round';
+import { ListPace } from './list-pace';
 import { ReplySizes } from './reply-sizes';
 import type { FreshScope, ShownStreams, StreamSource } from './stream-source';
 import { WholeAccounts, type WholeAccountsDeps } from './whole-accounts';
@@ -38,12 +39,14 @@ export class StreamRounds implements StreamSource {
   readonly #deps: StreamRoundsDeps;
   readonly #sizes: ReplySizes;
   readonly #whole: WholeAccounts;
+  readonly #pace: ListPace;
   #configuredAt = 0;
   #isPlaced = false;
   #broken = 0;
 
   constructor(deps: StreamRoundsDeps) {
     this.#deps = deps;
+    this.#pace = new ListPace(deps.clock, deps.budget);
     this.#sizes = new ReplySizes(deps.index, deps.clock);
     this.#whole = new WholeAccounts(deps, this.#sizes);
   }
@@ -116,7 +119,9 @@ export class StreamRounds implements StreamSource {
       if (this.#sizes.isSmall(account) || !index.isRead(account)) continue;
       let needsWhole = whole.has(account) || !this.#whole.isRead(account);
       for (const shown of consumers.filter(({ stream }) => streamPlace(stream).account === account)) {
-        const own = this.#isWorthLookingUp(account, shown.count) ? await lookups.read(shown) : null;
+        const own = this.#isWorthLookingUp(account, shown.count)
+          ? await this.#pace.run(shown, () => lookups.read(shown))
+          : null;
         needsWhole ||= own === null;
         cost += own ?? 0;
       }

@@ -36,6 +36,8 @@ export type ApiReport = ListingTimes &
     | {
         readonly what: 'consumers';
         readonly streams: ReadonlyMap<StreamName, ListedItems<ConsumerName, ReportedConsumer>>;
+        /** As the lists count them. Pages can overlap or shift, and then some are on none. */
+        readonly totals?: ReadonlyMap<StreamName, number>;
       }
     /** The user may not list this stream's consumers. */
     | { readonly what: 'denied'; readonly stream: StreamName }

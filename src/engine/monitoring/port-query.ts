@@ -34,7 +34,8 @@ const maxSearchedConnections = 1_000_000;
 export function portQuery(subject: string, body: string): PortQuery | null {
   const [, scope, whose = '', what = ''] = /^\$SYS\.REQ\.(SERVER|ACCOUNT)\.([^.]+)\.([A-Z]+)$/.exec(subject) ?? [];
   if (scope === undefined) return null;
-  const { server_name: name, exact_match: _, ...options } = v.parse(requestOptions, JSON.parse(body || '{}'));
+  const { server_name: name, ...options } = v.parse(requestOptions, JSON.parse(body || '{}'));
+  delete options['exact_match'];
   const endpoint = scope === 'SERVER' ? ofServer(what, options) : ofAccount(whose, what, options);
   const serverId = scope === 'SERVER' && whose !== 'PING' ? whose : null;
   return endpoint && { ...endpoint, serverId, ...(typeof name === 'string' && { serverName: name }) };

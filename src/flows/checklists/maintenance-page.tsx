@@ -3,6 +3,7 @@ import { useId } from 'react';
 import { maintenanceModes, type MaintenanceMode } from '../../domain/actions/checklists/maintenance';
 import type { ServerName } from '../../domain/base/ids';
 import { useMutedServers } from '../../state/cluster/use-muted-servers';
+import { useCluster } from '../../state/cluster/use-rows';
 import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
@@ -28,6 +29,7 @@ export interface MaintenancePageProps {
 /** Takes a server out of service and back, with steps that the cluster's state unlocks. */
 export function MaintenancePage({ server: name, defaultMode }: MaintenancePageProps) {
   const { t } = useTranslation();
+  const clusterRow = useCluster();
   const state = useMaintenance(name, defaultMode);
   const hasBegun = state?.choices.since != null;
   const isSettled = state !== null && (state.current === null || state.current.id === 'balance');
@@ -42,7 +44,7 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
         )
       }
     >
-      <OmittedConsumers />
+      <OmittedConsumers cluster={clusterRow} />
       {state === null ? (
         <Skeleton label={t('model:loading')} lines={8} />
       ) : (

@@ -77,7 +77,7 @@ export function ConsumersPage() {
             </Chip>
           )}
           <PartialChip cluster={cluster} of={['placement']} />
-          <PeriodChip of="consumers" />
+          <PeriodChip cluster={cluster} of="consumers" />
         </span>
       }
       actions={
@@ -97,7 +97,7 @@ export function ConsumersPage() {
         </>
       }
     >
-      <OmittedConsumers />
+      <OmittedConsumers cluster={cluster} />
       <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
         {consumers.loaded ? (
           <DataTable

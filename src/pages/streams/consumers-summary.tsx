@@ -1,8 +1,9 @@
-import { useMemo } from 'react';
+import { useCallback, useMemo } from 'react';
 import { compare } from '../../domain/base/count';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
 import { isStuck } from '../../domain/cluster/trends/consumers-behind';
+import { firstInSteps, itemsPerStep } from '../../lib/steps';
 import { useConsumerList } from '../../state/cluster/use-trends';
 import { useClusterKey } from '../../state/use-page-search';
 import { paths } from '../../text/paths';
@@ -10,6 +11,7 @@ import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { NameScope } from '../../ui/names/name-scope';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
+import { useSteps } from '../../ui/use-steps';
 import {
   compareConsumers,
   consumerColumns,
@@ -35,7 +37,8 @@ export function ConsumersSummary({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { rows, loaded } = useConsumerList(stream.key);
-  const first = useMemo(() => rows.toSorted(byUrgency).slice(0, maxSummarized), [rows]);
+  const choose = useCallback(() => firstInSteps(rows, maxSummarized, byUrgency), [rows]);
+  const first = useSteps(choose, rows.length > itemsPerStep) ?? [];
   const columns = useMemo(() => new Map(consumerColumns(t).map((column) => [column.id, column])), [t]);
   return (
     <Panel

@@ -84,7 +84,7 @@ export function StreamsPage() {
               </a>
             </>
           )}{' '}
-          <PartialChip cluster={cluster} of={['placement']} /> <PeriodChip of="streams" />
+          <PartialChip cluster={cluster} of={['placement']} /> <PeriodChip cluster={cluster} of="streams" />
         </>
       }
       actions={

@@ -249,7 +249,7 @@ function consumerDetail(name: string, stream: ScriptedStream, cluster: ScriptedC
     num_ack_pending: 0,
     num_redelivered: 0,
     num_waiting: 0,
-    num_pending: stream.lastSeq - consumedSeq,
+    num_pending: Math.max(0, stream.lastSeq - consumedSeq),
     cluster: groupOf(stream, cluster, node, 'C'),
   };
 }

@@ -7,7 +7,13 @@ import { advanceIncidents, type Incidents } from '../../cluster/diagnosis/incide
 import { isForeseen, isOver } from '../../cluster/diagnosis/planned-stop';
 import { evacuationClusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuation/evacuation';
 import { figuresOf, readFigures, writeFigures } from './comparison';
-import { areStreamsCurrent, maintenanceModes, maintenanceOf, type MaintenanceChoices } from './maintenance';
+import {
+  areConsumersCurrent,
+  areStreamsCurrent,
+  maintenanceModes,
+  maintenanceOf,
+  type MaintenanceChoices,
+} from './maintenance';
 import { assetsOf, secondFailures, tagOf } from './stop-impact';
 
 const n1 = serverName('n1');
@@ -73,6 +79,27 @@ describe('the maintenance of a server', () => {
   it('does not rely on streams that were polled long ago, although servers respond', () => {
     const { rounds } = modelOf([...five.poll(0), ...five.rounds(60_000, 2)], 62_200);
     expect([200, 62_200].map((ms) => areStreamsCurrent([...rounds.values()], at(ms)))).toEqual([true, false]);
+  });
+
+  it('does not rely on consumers that were polled before one of their servers was restarted', () => {
+    const group = {
+      cluster: null,
+      leader: serverName('n2'),
+      replicas: [peerRow('n1'), peerRow('n3')],
+      raftGroup: 'C-R3F',
+      leaderSince: null,
+      desired: null,
+    };
+    const cluster = five.withStream('READ', ['n2', 'n1', 'n3'], {
+      config: true,
+      consumers: [aConsumer('C', { group })],
+    });
+    const consumers = [...modelOf(cluster.poll(0), 200).consumers.values()];
+    const after = (server: string) => [...modelOf(cluster.restart(server, 5000).poll(60_000), 60_200).servers.values()];
+    expect(['n1', 'n4'].map((server) => areConsumersCurrent(consumers, after(server), at(60_200)))).toEqual([
+      false,
+      true,
+    ]);
   });
 
   it('balances the leaders once a new process responds', () => {

@@ -1,8 +1,9 @@
 import { sameItems } from '../../base/equality';
 import { consumerKey, type ConsumerName } from '../../base/ids';
 import type { ReportedConsumerConfig } from '../../replies/jsz';
-import type { ConsumerModel, RaftGroup, ConsumerSet, StreamModel } from '../model/cluster-model';
+import type { ConsumerModel, ConsumerSet, RaftGroup, ReplicaModel, StreamModel } from '../model/cluster-model';
 import { deliveryOf } from '../model/delivery';
+import { isInService } from '../model/presence';
 import {
   consumerGroup,
   consumerMark,
@@ -11,7 +12,7 @@ import {
   type ConsumerRecord,
 } from './consumer-group';
 import { sameConsumer } from './same-row';
-import type { AssemblyContext, ServerSnapshot } from './server-snapshots';
+import { presenceIn, type AssemblyContext, type ServerSnapshot } from './server-snapshots';
 import { consumersIn, reportingRecord, type StreamRecord } from './stream-record';
 
 /** A stream's consumers, from the reports of its replicas. */
@@ -19,20 +20,55 @@ export function consumerRows(
   context: AssemblyContext,
   stream: StreamModel,
   records: readonly StreamRecord[],
-  known: ConsumerSet | undefined,
+  known: ConsumerSet,
 ): ConsumerSet {
   const before = new Map<ConsumerName, ConsumerModel>();
-  for (const row of known?.rows ?? []) before.set(row.name, row);
-  const groupOf = sharedGroups(context, stream);
-  const rows = [...consumerRecords(records).values()].map((own) => {
-    const previous = before.get(own[0].detail.name);
-    const fresh = consumerRow(context, stream, own, groupOf(own, previous), previous);
-    return previous && sameConsumer(previous, fresh) ? previous : fresh;
+  for (const row of known.rows) before.set(row.name, row);
+  const rowOf = rowMaker(context, stream);
+  const rows = [...consumerRecords(records).values()].map((own) => rowOf(own, before.get(own[0].detail.name)));
+  return setOf(rows, records, known);
+}
+
+/** The same if no reply is new, but a server has come or gone. Those with all their servers in service stay. */
+export function consumerRowsAfterPresence(
+  context: AssemblyContext,
+  stream: StreamModel,
+  records: readonly StreamRecord[],
+  known: ConsumerSet,
+): ConsumerSet {
+  const isSteady = ({ server, presence }: ReplicaModel) =>
+    isInService(presence) && isInService(presenceIn(context, server));
+  const isTouched = ({ group, replicas }: ConsumerModel) =>
+    group.leadership.kind !== 'led' || !replicas.every(isSteady);
+  const touched = known.rows.filter(isTouched);
+  if (touched.length === 0) return known;
+  const reported = records.reduce((sum, record) => sum + (consumersIn(record)?.value.length ?? 0), 0);
+  const holds = ({ snapshot }: StreamRecord) =>
+    touched.some(({ replicas }) => replicas.some(({ server }) => server === snapshot.name));
+  // If each is reported once, the other servers have nothing to say about them.
+  const byName = consumerRecords(reported === known.rows.length ? records.filter(holds) : records);
+  const rowOf = rowMaker(context, stream);
+  const rows = known.rows.map((row) => {
+    const own = isTouched(row) ? byName.get(row.name) : undefined;
+    return own ? rowOf(own, row) : row;
   });
-  return {
-    rows: known && sameItems(known.rows, rows) ? known.rows : rows,
-    sources: rows.map(({ group }) => reportingRecord(group, records)?.source.kept.get(stream.name)?.consumers ?? null),
+  return setOf(rows, records, known);
+}
+
+function rowMaker(context: AssemblyContext, stream: StreamModel) {
+  const groupOf = sharedGroups(context, stream);
+  return (records: ConsumerRecords, previous: ConsumerModel | undefined): ConsumerModel => {
+    const fresh = consumerRow(context, stream, records, groupOf(records, previous), previous);
+    return previous && sameConsumer(previous, fresh) ? previous : fresh;
   };
+}
+
+function setOf(rows: ConsumerSet['rows'], records: readonly StreamRecord[], known: ConsumerSet): ConsumerSet {
+  const sources = rows.map(({ group }) => {
+    const record = reportingRecord(group, records);
+    return record?.source.kept.get(record.detail.name)?.consumers ?? null;
+  });
+  return { rows: sameItems(known.rows, rows) ? known.rows : rows, sources };
 }
 
 type ConsumerRecords = [ConsumerRecord, ...ConsumerRecord[]];

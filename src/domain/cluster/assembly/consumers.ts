@@ -4,7 +4,7 @@ import type { ClusterModel, ConsumerSet, StreamModel } from '../model/cluster-mo
 import { ConsumerIndex } from '../model/consumer-index';
 import { noConsumers } from '../model/stream-consumers';
 import { withLookups } from './consumer-lookups';
-import { consumerRows } from './consumer-rows';
+import { consumerRows, consumerRowsAfterPresence } from './consumer-rows';
 import type { AssemblyContext } from './server-snapshots';
 import { consumersIn, type StreamRecord } from './stream-record';
 import { samePresence, type StreamBlock } from './streams';
@@ -30,9 +30,8 @@ export function assembleConsumers(
   for (const [key, block] of blocks) {
     const earlier = before?.get(key);
     if (block === earlier) continue;
-    const steady = earlier && samePresence(earlier, block) ? earlier : undefined;
     for (const stream of block.rows.values())
-      change(stream.key, ofStream(context, stream, block, steady, previous.consumersByStream.get(stream.key)));
+      change(stream.key, ofStream(context, stream, block, earlier, previous.consumersByStream.get(stream.key)));
   }
   return withConsumerChanges(previous, changes);
 }
@@ -52,7 +51,6 @@ export function withConsumerChanges(
   return { consumers: hasSameRows ? consumers : new ConsumerIndex(byStream), consumersByStream: byStream };
 }
 
-/** `before`: the previous block, unless a server's presence has changed since. */
 function ofStream(
   context: AssemblyContext,
   stream: StreamModel,
@@ -64,7 +62,8 @@ function ofStream(
   const polled = block.listed?.consumers.get(stream.name) ?? fromRecords(context, stream, block, before, knownPolled);
   const lookups = block.lookups?.get(stream.key);
   if (lookups === undefined) return polled;
-  if (polled === knownPolled && lookups === before?.lookups?.get(stream.key)) return known;
+  if (polled === knownPolled && lookups === before?.lookups?.get(stream.key) && samePresence(before, block))
+    return known;
   return withLookups(context, stream, block, { polled, lookups, known });
 }
 
@@ -83,7 +82,8 @@ function fromRecords(
     isSameToConsumers(before?.rows.get(stream.name), stream) &&
     earlier?.length === records.length &&
     records.every((record, index) => sameReply(earlier[index], record));
-  return isSame ? known : consumerRows(context, stream, records, known);
+  if (!isSame) return consumerRows(context, stream, records, known);
+  return before && samePresence(before, block) ? known : consumerRowsAfterPresence(context, stream, records, known);
 }
 
 /** New messages do not change the rows of a stream's consumers. */

@@ -90,20 +90,20 @@ export class BalanceBook {
     const { lastSeq } = ofStream.latest.state;
     if (known?.reports === reports && known.settledAt !== null && known.settledAt <= lastSeq) return known.ledgers;
     this.#forgetAllBut(key, reports);
-    let isSettled = true;
+    let unsettled = 0;
     const ledgers = reports.rows
       .map((row, index) => {
         const source = reports.sources[index];
         if (source == null || row.pending === null) return undefined;
         const ledger = this.#enterConsumer(row, source, ofStream);
-        isSettled &&= ledger !== undefined && ledger.latest.stamp.at >= source.stamp.at && ledger.ahead === 0;
-        isSettled &&= row.delivered.streamSeq <= lastSeq;
+        const isEntered = ledger !== undefined && ledger.latest.stamp.at >= source.stamp.at;
+        if (!isEntered || ledger.ahead > 0 || row.delivered.streamSeq > lastSeq) unsettled += 1;
         return ledger;
       })
       .filter((ledger) => ledger !== undefined)
       // The copy has no spare room.
       .slice();
-    this.#entered.set(key, { reports, ledgers, settledAt: isSettled ? lastSeq : null });
+    this.#entered.set(key, { reports, ledgers, settledAt: unsettled === 0 ? lastSeq : null });
     return ledgers;
   }
 

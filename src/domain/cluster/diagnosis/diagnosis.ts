@@ -42,6 +42,7 @@ export class Diagnosis {
   #judged: LocalMs | null = null;
   /** The servers that were late for that poll. */
   #late: readonly ServerName[] = [];
+  #down = 0;
   #intents: Intents = new Map();
 
   /** A rule that throws keeps its findings, and does not stop the others. */
@@ -98,11 +99,13 @@ export class Diagnosis {
     return this.#rules.find(({ raised }) => raised.has(id))?.raised.get(id)?.candidate.subjects ?? null;
   }
 
-  /** In a large cluster the slow rules take turns, so that no poll stalls the engine. */
-  #share(due: readonly RunningRule[], { streams, consumers }: ClusterModel): readonly RunningRule[] {
+  /** In a large cluster the slow rules take turns, so that no poll stalls the engine, least of all one that tells of a crash. */
+  #share(due: readonly RunningRule[], { streams, consumers, summary }: ClusterModel): readonly RunningRule[] {
     const isSlow = ({ period, whileDisconnected }: RunningRule) => period > 0 && whileDisconnected !== true;
     const evenShare = Math.ceil(this.#rules.filter(isSlow).length / pollsPerTurn);
-    const quota = Math.max(evenShare, maxRowsPerPoll / (streams.size + consumers.size));
+    const hasNews = summary.unresponsive.length > this.#down;
+    this.#down = summary.unresponsive.length;
+    const quota = Math.max(hasNews ? 0 : evenShare, maxRowsPerPoll / (streams.size + consumers.size));
     const waiting = due.filter(isSlow).sort((a, b) => (a.ranAt ?? 0) - (b.ranAt ?? 0));
     const postponed = new Set(waiting.slice(quota));
     return due.filter((running) => !postponed.has(running));

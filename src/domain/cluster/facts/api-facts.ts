@@ -42,6 +42,8 @@ export interface ListedStream extends ListedAsset<ReportedStream> {
   readonly consumers: {
     readonly askedAt: LocalMs;
     readonly items: ReadonlyMap<ConsumerName, ListedAsset<ReportedConsumer>>;
+    /** Counted, but on no page so far. */
+    readonly unnamed?: number;
     readonly isDenied?: true;
   } | null;
 }
@@ -79,9 +81,24 @@ export function foldApi({ api, servers, link }: KnownFacts, report: ApiReport): 
     const items = new Map(
       [...listed].map(([own, item]) => [own, nextAsset(stream.consumers?.items.get(own), item, report, servers)]),
     );
-    streams.set(name, { ...stream, consumers: { askedAt: report.askedAt, items } });
+    const unnamed = fillUp(items, report.totals?.get(name) ?? 0, stream.consumers?.items);
+    streams.set(name, { ...stream, consumers: { askedAt: report.askedAt, items, unnamed } });
   }
   return { ...api, streams };
+}
+
+type ListedConsumerMap = Map<ConsumerName, ListedAsset<ReportedConsumer>>;
+
+/** Keeps as many known consumers as the pages have missed, the most recently seen. Returns how many are still lacking. */
+function fillUp(
+  items: ListedConsumerMap,
+  total: number,
+  known: Iterable<[ConsumerName, ListedAsset<ReportedConsumer>]> = [],
+): number {
+  if (items.size >= total) return 0;
+  const missed = [...known].filter(([name]) => !items.has(name)).sort(([, a], [, b]) => b.askedAt - a.askedAt);
+  for (const [name, item] of missed.slice(0, total - items.size)) items.set(name, item);
+  return total - items.size;
 }
 
 /** A deletion between two pages shifts a stream out of both, so with several pages it must be absent twice. */

@@ -8,7 +8,7 @@ import { consumersGone } from '../model/stream-consumers';
 import { Meter } from './meter';
 import { isOlder, wasCreatedSince, type SampleSink } from './sample';
 
-export interface ConsumerSample {
+export interface SampleRun {
   readonly model: ClusterModel;
   readonly number: number;
   /** When the first sample was taken. */
@@ -45,7 +45,7 @@ export class ConsumerSampler {
     return this.#streams.get(stream);
   }
 
-  sample(sample: ConsumerSample): ReadonlyMap<StreamKey, Pick<SampledStream, 'backlog'>> {
+  sample(sample: SampleRun): ReadonlyMap<StreamKey, Pick<SampledStream, 'backlog'>> {
     const { now, periods, consumersByStream } = sample.model;
     const maxAge = maxAgeOf(periods.consumers);
     for (const [key, { reports }] of this.#streams) {
@@ -62,7 +62,7 @@ export class ConsumerSampler {
     return this.#streams;
   }
 
-  #read(reports: ConsumerSet, maxAge: DurationMs, { model, number, since, put }: ConsumerSample): SampledStream {
+  #read(reports: ConsumerSet, maxAge: DurationMs, { model, number, since, put }: SampleRun): SampledStream {
     const places: number[] = [];
     let [backlog, oldest] = [0, Infinity];
     reports.rows.forEach((consumer, index) => {

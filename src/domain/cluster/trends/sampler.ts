@@ -5,7 +5,7 @@ import { reportedStreams } from '../assembly/reports';
 import type { ClusterModel, StreamModel } from '../model/cluster-model';
 import { maxAgeOf } from '../model/poll-age';
 import { replicaBytes } from '../model/replica-size';
-import { ConsumerSampler, type ConsumerSample } from './consumer-sampler';
+import { ConsumerSampler, type SampleRun } from './consumer-sampler';
 import { Meter } from './meter';
 import { isOlder, wasCreatedSince, type SampleSink } from './sample';
 
@@ -33,7 +33,7 @@ export class Sampler {
   /** The accounts that had a rate in the last sample. A stream of theirs that has none is new or has just come back. */
   readonly #warm = new Set<AccountId>();
 
-  sample(model: ClusterModel, trouble: StreamTrouble, put: SampleSink, repeat: ConsumerSample['repeat']): void {
+  sample(model: ClusterModel, trouble: StreamTrouble, put: SampleSink, repeat: SampleRun['repeat']): void {
     this.#sample += 1;
     this.#since ??= model.now;
     const backlogs = this.consumers.sample({ model, number: this.#sample, since: this.#since, put, repeat });

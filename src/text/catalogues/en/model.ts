@@ -102,7 +102,7 @@ export default {
     rest: 'Data that only these servers report is missing or out of date.',
   },
   period: {
-    chip: 'Up to {{period}} old',
+    chip: 'Up to about {{period}} old',
     why: 'Polling more often would exceed the poll budget. The page of a stream or consumer may be more recent.',
   },
   omitted: {

@@ -88,7 +88,7 @@ export default {
     rest: '仅由这些服务器报告的数据缺失或已过时。',
   },
   period: {
-    chip: '最多延迟 {{period}}',
+    chip: '最多延迟约 {{period}}',
     why: '更频繁的轮询会超出轮询预算。单个流或消费者的页面可能更新。',
   },
   omitted: {

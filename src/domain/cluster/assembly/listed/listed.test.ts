@@ -117,3 +117,19 @@ it('knows nothing of another account, and shows it nothing', () => {
   const other = assemble(tenantFacts(facts, accountId('OTHER')), emptyInventory(), null, model.now);
   expect(other.summary).toMatchObject({ mark: 'unknown', streams: 0 });
 });
+
+it('takes a consumer that the pages of a list have missed for unknown, and not for deleted', () => {
+  const replay = new ListedReplay();
+  const after = (name: string, total: number) => {
+    replay.poll(2, { S: ledBy('n1', {}, total) });
+    replay.tellConsumer(ledBy('n1'), name, total);
+    const { consumers, summary } = replay.model;
+    return [[...consumers.values()].map((one) => one.name).join(), summary.listing?.silentConsumers];
+  };
+  expect([after('A', 2), after('B', 2), after('C', 2), after('C', 1)]).toEqual([
+    ['A', 1],
+    ['B,A', 0],
+    ['C,B', 0],
+    ['C', 0],
+  ]);
+});

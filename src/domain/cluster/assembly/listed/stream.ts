@@ -96,16 +96,17 @@ function healthIn({ group, replicas, isLost }: ListedGroup, configured: number |
 /** The API counts the consumers of all replicas. */
 function consumersOf({ report, consumers, askedAt }: ListedStream, leadership: Leadership): ConsumerCount | null {
   if (report === null) return null;
+  const unnamed = consumers?.unnamed ?? 0;
   const count =
     consumers && !consumers.isDenied && consumers.askedAt >= askedAt
-      ? consumers.items.size
+      ? consumers.items.size + unnamed
       : report.detail.state.consumers;
   const isUnread = consumers === null && count > 0 && leadership.kind === 'led';
   if (isUnread) return { count, complete: true, isUnread };
   const unknown =
     consumers === null || consumers.isDenied
       ? count
-      : [...consumers.items.values()].filter((one) => one.report === null).length;
+      : [...consumers.items.values()].filter((one) => one.report === null).length + unnamed;
   return { count, complete: true, ...(unknown > 0 && { unknown }) };
 }
 

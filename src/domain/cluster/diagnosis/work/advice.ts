@@ -66,7 +66,7 @@ export const configurationAdvice: FindingRule = (input) => {
   for (const [key, { rows }] of model.consumersByStream) {
     const stream = model.streams.get(key);
     if (stream?.source !== 'reported') isPartial = true;
-    else {
+    else if (!isSystemMade(key)) {
       const own = consumerAdvice(rows, stream, input);
       isPartial ||= own.isPartial;
       for (const [code, found] of own.advised) merge(advised, code, found);
@@ -85,7 +85,7 @@ export const configurationAdvice: FindingRule = (input) => {
 function adviceOn(code: FindingCode, row: Row, stream: StreamModel, values: Values | null): Advised | null {
   if (values === null || monitorSwitch('enabled', row.config, stream.config) === false) return null;
   // The server sets up the streams for MQTT. Only their replicas are the operator's choice.
-  if (code !== 'streamSingleReplica' && isSystemMade(stream.key)) return null;
+  if (row === stream && code !== 'streamSingleReplica' && isSystemMade(stream.key)) return null;
   return { rows: [row], values, count: 1 };
 }
 

@@ -1,0 +1,80 @@
+import '../testing/engine/websocket';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
+import { connectAs } from '../../scripts/demo/client.mjs';
+import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { createCommands } from '../commands/create-commands';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
+import { startTestPage } from '../testing/engine/test-page';
+import { Fleet } from '../testing/fleet';
+
+const devices = 10_400;
+const name = Fleet.streamOf(0);
+const stream = streamKey(domainName(''), accountId('APP'), streamName(name));
+
+describeLines('2.10')('an account with a consumer for each device, on %s', (line) => {
+  let cluster: Cluster;
+  let fleet: Fleet;
+
+  beforeAll(async () => {
+    // Older servers take a request for n1 to be for n10 too.
+    cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, names: ['n1', 'n10', 'n2'] });
+    await cluster.waitUntilHealthy();
+    fleet = new Fleet(await connectAs(cluster, 'app'));
+    await fleet.addStreams();
+    await fleet.growTo(devices, (device) => ({ num_replicas: device === 0 ? 3 : 1 }));
+  }, 180_000);
+  afterAll(async () => {
+    await fleet.connection.close();
+    await cluster.dispose();
+  });
+
+  async function signedIn(who: 'admin' | 'observer' | 'app') {
+    const page = startTestPage({ commands: () => Promise.resolve(createCommands) });
+    onTestFinished(() => page.close());
+    const { user, password, inboxPrefix = null } = cluster.logins[who];
+    const credentials = { kind: 'password', user, password } as const;
+    const request = {
+      urls: [cluster.server('n1').wsUrl],
+      credentials,
+      inboxPrefix,
+      accountPrefix: '{account}.$JS.API',
+    };
+    expect(await page.call('connect', request)).toMatchObject({ ok: true });
+    const behind = page.watch('consumersBehind');
+    await behind.until(([one]) => one?.total === devices, 'all consumers', 60_000);
+    return page;
+  }
+
+  it.each(['admin', 'observer', 'app'] as const)(
+    '%s reads them all, and follows the one on screen',
+    async (who) => {
+      const page = await signedIn(who);
+      const shown = page.watch('consumers', { stream, consumer: 'device-40' });
+      const [before] = await shown.until((rows) => rows.length === 1, 'the consumer');
+      await fleet.connection.request(`${name}.device-40`, 'hello');
+      // The observer has to wait for the whole account.
+      const within = who === 'observer' ? 45_000 : 8000;
+      const rows = await shown.until(([one]) => one?.pending === Number(before!.pending) + 1, 'the message', within);
+      expect(rows).toMatchObject([{ mark: 'ok', replicas: [{ role: 'single' }] }]);
+    },
+    120_000,
+  );
+
+  it.each(['admin', 'app'] as const)(
+    "%s has a consumer's leader step down, and that is verified",
+    async (who) => {
+      const page = await signedIn(who);
+      const command = {
+        kind: 'consumerStepDown',
+        consumer: consumerKey(stream, consumerName('device-0')),
+        preferred: null,
+      } as const;
+      const plan = await page.call('planCommand', command);
+      if (!plan.ok) expect.unreachable(plan.error.code);
+      expect(await page.call('runCommand', plan.value)).toMatchObject({ ok: true, value: { kind: 'verified' } });
+    },
+    120_000,
+  );
+});
