@@ -53,7 +53,7 @@ test('20,000 consumers: one stalls', async ({ browser }) => {
   const stream = Fleet.streamOf(0);
   await fleet.addConsumer(stream, 'stuck', { max_ack_pending: 1 });
   for (const body of ['first', 'second']) await fleet.connection.request(`${stream}.stuck`, body);
-  await fleet.connection.request(`$JS.API.CONSUMER.MSG.NEXT.${stream}.stuck`);
+  await fleet.connection.request(`$JS.API.CONSUMER.MSG.NEXT.${stream}.stuck`, '', { noMux: true, timeout: 5000 });
   const stalledAt = performance.now();
   await expect(stallOn(page)).toBeVisible({ timeout: 6 * minute });
   report('20,000 consumers: a stall until its finding', 's', [(performance.now() - stalledAt) / 1000], { max: 210 });

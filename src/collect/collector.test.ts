@@ -411,7 +411,7 @@ describe('events', () => {
 
   it('for a meta leader that is slow to confirm trigger quick retries with backoff', async () => {
     const { clock, cluster, transport, seen, since } = await running();
-    await clock.advance(9000);
+    await clock.advance(8000);
     const from = transport.requests.length;
     electMetaLeader(cluster, 'n3', (event) => {
       cluster.metaLeader = null;

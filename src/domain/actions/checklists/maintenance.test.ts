@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { aCluster, at, type TestCluster } from '../../../testing/builders';
+import { aCluster, aConsumer, at, type TestCluster, peerRow } from '../../../testing/builders';
 import { aRun } from '../../../testing/evacuate';
 import { modelOf, Replay } from '../../../testing/replay';
 import { domainName, serverName } from '../../base/ids';

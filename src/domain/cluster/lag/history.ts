@@ -4,6 +4,7 @@ import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import { blocksIn } from '../assembly/assemble';
 import { blockKey, type BlockKey } from '../inventory/inventory';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../model/cluster-model';
+import { maxAgeOf } from '../model/poll-age';
 import { maxReplySpread } from '../raft/replica-status';
 import type { StoreStatus } from '../raft/store-status';
 import { BlindPeriods, type BlindPeriod } from './blind-periods';
@@ -101,7 +102,7 @@ export class LagHistory {
     this.#startedAt ??= model.now;
     if (before !== null && model.now - before > pause) this.#blind.begin(before);
     const polledAt = lastPolledAt(model);
-    if (polledAt !== null && model.now - polledAt > maxPollGap) {
+    if (polledAt !== null && model.now - polledAt > Math.max(maxPollGap, maxAgeOf(model.periods.streams))) {
       this.#blind.begin(polledAt);
       return;
     }
