@@ -1,3 +1,5 @@
+import { useCluster } from '../../state/cluster/use-rows';
+import { PeriodChip } from '../../widgets/poll-coverage';
 import { NoConsumers } from './consumers-panel';
 import { HoldUp } from './hold-up/hold-up';
 import { useState } from 'react';
@@ -83,12 +85,17 @@ const offlineErrorCodes: readonly (number | null)[] = [10194, 10195];
 /** Shown for a consumer that this page has never seen. */
 function ConsumerNotFound({ consumer, isLoading, isStreamGone }: ConsumerNotFoundProps) {
   const { t } = useTranslation();
+  const cluster = useCluster();
   const link = <StreamLink consumer={consumer} />;
   const answer = useAccountQuery('consumerDetail', { consumer }, { enabled: !isLoading && !isStreamGone });
   const failure = answer?.ok === false && 'kind' in answer.error ? answer.error : null;
   const reason = failure?.kind === 'refused' && offlineErrorCodes.includes(failure.code) ? failure.description : null;
   return (
-    <Page title={<Name text={consumerPlace(consumer).name} />} lead={link}>
+    <Page
+      title={<Name text={consumerPlace(consumer).name} />}
+      lead={link}
+      actions={<PeriodChip cluster={cluster} of="consumers" />}
+    >
       {isLoading ? (
         <Skeleton label={t('model:loading')} lines={8} />
       ) : (

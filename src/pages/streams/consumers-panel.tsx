@@ -2,6 +2,7 @@ import { useMemo, useState } from 'react';
 import type { ConsumerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { unloadedConsumerCount } from '../../domain/cluster/model/tally';
 import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
+import { useCluster } from '../../state/cluster/use-rows';
 import { useConsumers } from '../../state/cluster/use-streams';
 import { useConsumerList } from '../../state/cluster/use-trends';
 import { useFlows, type Flows } from '../../state/flows';
@@ -15,6 +16,7 @@ import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';
 import { useTranslation, type Translate } from '../../ui/translate';
+import { PeriodChip } from '../../widgets/poll-coverage';
 import { ReplicaSummary, replicasWidth } from '../../widgets/replica-summary';
 import { consumerColumns, consumerRowData, consumerTone } from '../../widgets/trends/consumer-columns';
 
@@ -22,6 +24,7 @@ import { consumerColumns, consumerRowData, consumerTone } from '../../widgets/tr
 export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
+  const row = useCluster();
   const consumers = useConsumerList(stream.key);
   const models = useConsumers(stream.key).rows;
   const [sort, setSort] = useState<Sort>({ column: 'consumer', direction: 'ascending' });
@@ -33,7 +36,12 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
     <Panel
       title={t('streams:consumers')}
       meta={consumers.loaded && isCounted ? formatCount(consumers.rows.length) : undefined}
-      right={<NewConsumerLink stream={stream} />}
+      right={
+        <>
+          {consumers.rows.length > 0 && <PeriodChip cluster={row} of="consumers" />}
+          <NewConsumerLink stream={stream} />
+        </>
+      }
       padding="none"
     >
       {consumers.loaded ? (
