@@ -19,6 +19,8 @@ describe('a request that rests on a server', () => {
 
   it('keeps its plan while that server is late, and is sent once it has responded', async () => {
     const { cluster, clock, model, plan, run, changes } = await commandSession(createCommands);
+    // Just past a poll of the meta group, in which a scripted leader would call the server lost at once.
+    await clock.advance(2100);
     const confirmed = await plan(command);
     nodeOf(cluster, preferred).up = false;
     while (!isLate(model().servers.get(preferred)!.presence)) await clock.advance(100);

@@ -13,6 +13,23 @@ const devices = 10_400;
 const name = Fleet.streamOf(0);
 const stream = streamKey(domainName(''), accountId('APP'), streamName(name));
 
+type User = 'admin' | 'observer' | 'app';
+
+async function connected(cluster: Cluster, who: User) {
+  const page = startTestPage({ commands: () => Promise.resolve(createCommands) });
+  onTestFinished(() => page.close());
+  const { user, password, inboxPrefix = null } = cluster.logins[who];
+  const credentials = { kind: 'password', user, password } as const;
+  const request = {
+    urls: [cluster.server('n1').wsUrl],
+    credentials,
+    inboxPrefix,
+    accountPrefix: '{account}.$JS.API',
+  };
+  expect(await page.call('connect', request)).toMatchObject({ ok: true });
+  return page;
+}
+
 describeLines('2.10')('an account with a consumer for each device, on %s', (line) => {
   let cluster: Cluster;
   let fleet: Fleet;
@@ -30,18 +47,8 @@ describeLines('2.10')('an account with a consumer for each device, on %s', (line
     await cluster.dispose();
   });
 
-  async function signedIn(who: 'admin' | 'observer' | 'app') {
-    const page = startTestPage({ commands: () => Promise.resolve(createCommands) });
-    onTestFinished(() => page.close());
-    const { user, password, inboxPrefix = null } = cluster.logins[who];
-    const credentials = { kind: 'password', user, password } as const;
-    const request = {
-      urls: [cluster.server('n1').wsUrl],
-      credentials,
-      inboxPrefix,
-      accountPrefix: '{account}.$JS.API',
-    };
-    expect(await page.call('connect', request)).toMatchObject({ ok: true });
+  async function signedIn(who: User) {
+    const page = await connected(cluster, who);
     const behind = page.watch('consumersBehind');
     await behind.until(([one]) => one?.total === devices, 'all consumers', 60_000);
     return page;
@@ -77,4 +84,28 @@ describeLines('2.10')('an account with a consumer for each device, on %s', (line
     },
     120_000,
   );
+});
+
+describeLines()('%s servers that drop a client over the size of its consumers', (line) => {
+  it('are asked without them after a few attempts', { timeout: 180_000 }, async () => {
+    const { path: binary } = await ensureNatsServer({ line });
+    const cluster = await startCluster({
+      binary,
+      topology: 'single',
+      names: ['n1'],
+      extraConfig: 'max_payload: 64KB\nmax_pending: 128KB',
+    });
+    onTestFinished(() => cluster.dispose());
+    const fleet = new Fleet(await connectAs(cluster, 'app'));
+    await fleet.addStreams(0, Fleet.streams, () => 1);
+    await fleet.growTo(6000);
+    await fleet.connection.close();
+    const rows = (await connected(cluster, 'admin')).watch('cluster');
+    const [row] = await rows.until(
+      ([one]) => one?.link === 'live' && one.summary.omittedConsumers === 6000,
+      'the fallback',
+      120_000,
+    );
+    expect(row?.summary).toMatchObject({ streams: Fleet.streams, mark: 'unknown' });
+  });
 });
