@@ -89,6 +89,7 @@ const domainRules = [
 const owners = {
   'nats\\.ws': 'transport',
   'ws/': 'service',
+  birpc: 'service',
   '@tanstack/react-query': '(state|app)',
   zustand: '(state|ui|widgets)',
   i18next: '(text|ui|app)',

@@ -1,11 +1,13 @@
 import { setMaxListeners } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { parentPort, workerData } from 'node:worker_threads';
 import { name, version } from '../../package.json';
 import type { DurationMs } from '../domain/base/time';
 import { ok, type Result } from '../lib/result';
 import { readNewPassword } from './access/password-prompt';
 import { runPeopleCommand } from './access/people-command';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
+import { runClusterThread, type ThreadSetup } from './clusters/cluster-thread';
 import { readCommandLine, usage, type CommandLine } from './command-line';
 import type { StartFailure } from './failure';
 import { printHeaders } from './headers-command';
@@ -24,12 +26,19 @@ declare const __BUILD__: string;
 /** How long a stop may take if the disk does not respond (ms). */
 const stopTimeout: DurationMs = 5000;
 
-const commandLine = readCommandLine(process.argv.slice(2));
-const result = commandLine.ok ? await run(commandLine.value) : commandLine;
-if (result.ok) terminal.say(result.value);
-else {
-  terminal.explain(result.error);
-  process.exit(1);
+// Dozens of requests may wait on one abort signal, which Node would report as a leak.
+setMaxListeners(0);
+if (parentPort === null) await runProgram();
+else runClusterThread(parentPort, workerData as ThreadSetup);
+
+async function runProgram(): Promise<void> {
+  const commandLine = readCommandLine(process.argv.slice(2));
+  const result = commandLine.ok ? await run(commandLine.value) : commandLine;
+  if (result.ok) terminal.say(result.value);
+  else {
+    terminal.explain(result.error);
+    process.exit(1);
+  }
 }
 
 /** Returns what to print. */
@@ -50,7 +59,6 @@ async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
 
 /** Returns only if the options are wrong. */
 async function verify(streams: readonly string[], { flags }: CommandLine): Promise<Result<never, StartFailure>> {
-  setMaxListeners(0);
   const stop = new AbortController();
   for (const signal of stopSignals) process.once(signal, () => stop.abort());
   const code = await runVerifyCommand(streams, flags, { env: process.env, terminal, signal: stop.signal });
@@ -61,12 +69,11 @@ async function verify(streams: readonly string[], { flags }: CommandLine): Promi
 }
 
 async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {
-  // Dozens of requests may wait on one abort signal, which Node would report as a leak.
-  setMaxListeners(0);
   keepHeapSmall();
   ignoreReloadSignals(terminal.warn);
   const pagesFolder = fileURLToPath(new URL(/* @vite-ignore */ '../dist', import.meta.url));
-  const setup = readSetup(line, process.env, { build: __BUILD__, pagesFolder }, terminal);
+  const program = { build: __BUILD__, pagesFolder, script: new URL(import.meta.url) };
+  const setup = readSetup(line, process.env, program, terminal);
   if (!setup.ok) return setup;
   const started = await startService(setup.value, terminal);
   if (!started.ok) return started;
@@ -83,17 +90,17 @@ async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {
   return ok(`Conclave is ready: ${address}\nThis address opens once. For another: ${open}`);
 }
 
-function keepRunning({ fault, stop }: RunningService): void {
+function keepRunning({ fault, broken, stop }: RunningService): void {
   // As in the worker, a bug is reported and the engine continues.
   process.on('uncaughtException', fault);
   process.on('unhandledRejection', fault);
   // A closed pipe would otherwise turn each report into another error.
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   let stopping: Promise<never> | null = null;
-  for (const signal of stopSignals) {
-    process.on(signal, () => {
-      setTimeout(() => process.exit(1), stopTimeout);
-      stopping ??= stop().then(() => process.exit(0));
-    });
-  }
+  const exit = (code: number) => {
+    setTimeout(() => process.exit(1), stopTimeout);
+    stopping ??= stop().then(() => process.exit(code));
+  };
+  for (const signal of stopSignals) process.on(signal, () => exit(0));
+  void broken.then(terminal.explain).then(() => exit(1));
 }

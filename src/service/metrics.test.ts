@@ -3,14 +3,14 @@ import { advanceIncidents } from '../domain/cluster/diagnosis/incident-board';
 import { clusterRow } from '../engine/session/cluster-row';
 import { aCluster, at } from '../testing/builders';
 import { Watch } from '../testing/rule-table';
-import { renderMetrics } from './metrics';
+import { metricsOf, renderMetrics } from './metrics';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('ORDERS', ['n1', 'n2', 'n3']);
 
 function samplesOf({ replay: { model, findings } }: Watch, name = 'C1'): readonly string[] {
   const incidents = advanceIncidents(new Map(), findings, model);
   const view = { model, incidents, cluster: clusterRow(model, name, null, null, null) };
-  return samples(renderMetrics([{ context: null, view, webhook: null, now: model.now }]));
+  return samples(renderMetrics([{ context: null, metrics: metricsOf({ view, webhook: null, now: model.now }) }]));
 }
 
 const samples = (text: string) => text.split('\n').filter((line) => line.startsWith('conclave_'));
@@ -47,13 +47,15 @@ describe('the metrics', () => {
       'conclave_cluster_info{cluster="C1"} 1',
       expect.stringMatching(/^conclave_data_age_seconds 20\b/),
     ]);
-    expect(samples(renderMetrics([{ context: null, view: null, webhook: null, now: at(0) }]))).toEqual([
-      'conclave_connected 0',
-    ]);
+    expect(
+      samples(renderMetrics([{ context: null, metrics: metricsOf({ view: null, webhook: null, now: at(0) }) }])),
+    ).toEqual(['conclave_connected 0']);
   });
 
   it('of several clusters are listed together, each with its context', () => {
-    const text = renderMetrics(['eu', 'us'].map((context) => ({ context, view: null, webhook: null, now: at(0) })));
+    const text = renderMetrics(
+      ['eu', 'us'].map((context) => ({ context, metrics: metricsOf({ view: null, webhook: null, now: at(0) }) })),
+    );
     expect(text.split('\n').slice(1)).toEqual([
       '# TYPE conclave_connected gauge',
       'conclave_connected{context="eu"} 0',

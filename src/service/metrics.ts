@@ -11,9 +11,13 @@ export const metricsType = 'text/plain; version=0.0.4; charset=utf-8';
 /** Leaf nodes can number thousands. Beyond this, only `conclave_servers` counts them. */
 export const maxNamed = 500;
 
-export interface MetricsInput {
+export interface ClusterMetrics {
   /** Labels every sample. `null`: the service has no other cluster. */
   readonly context: string | null;
+  readonly metrics: readonly Metric[];
+}
+
+export interface MetricsInput {
   readonly view: Situation['view'];
   readonly webhook: Pick<Webhook, 'status' | 'attempts'> | null;
   readonly isStateFailing?: boolean;
@@ -24,7 +28,7 @@ type Labels = Readonly<Record<string, string>>;
 /** `null` is unknown, and is left out. */
 type Sample = readonly [labels: Labels, value: number | boolean | null];
 
-interface Metric {
+export interface Metric {
   readonly suffix: string;
   readonly help: string;
   readonly samples: readonly Sample[];
@@ -42,12 +46,12 @@ const streamStates: Readonly<Record<StreamHealth, string>> = {
 };
 
 /** In the Prometheus text format. No label has the name of a stream, a consumer or an account. */
-export function renderMetrics(clusters: readonly MetricsInput[]): string {
+export function renderMetrics(clusters: readonly ClusterMetrics[]): string {
   // The format allows each metric once, with all its samples together.
   const merged = new Map<string, Metric>();
   for (const cluster of clusters) {
     const own = cluster.context === null ? {} : { context: cluster.context };
-    for (const { suffix, help, samples } of metricsOf(cluster)) {
+    for (const { suffix, help, samples } of cluster.metrics) {
       const labelled = samples.map(([labels, value]): Sample => [{ ...own, ...labels }, value]);
       merged.set(suffix, metric(suffix, help, [...(merged.get(suffix)?.samples ?? []), ...labelled]));
     }
@@ -55,7 +59,7 @@ export function renderMetrics(clusters: readonly MetricsInput[]): string {
   return [...merged.values()].map(metricText).join('');
 }
 
-function metricsOf({ view, webhook, isStateFailing, now }: MetricsInput): readonly Metric[] {
+export function metricsOf({ view, webhook, isStateFailing, now }: MetricsInput): readonly Metric[] {
   const model = view?.model;
   const isLive = model?.link === 'live' && (model.rounds.get('liveness')?.answered.length ?? 0) > 0;
   const seen = [...(model?.servers.values() ?? [])].flatMap(({ lastSeen }) => lastSeen ?? []);

@@ -2,7 +2,7 @@ import { err, ok, type Result } from '../lib/result';
 import { readAccess, type AccessSetup } from './access/access-setup';
 import { readClusters, type ClusterSetups } from './clusters/read-clusters';
 import type { StateLocation } from './clusters/service-state';
-import type { CommandLine } from './command-line';
+import type { CommandLine, ServiceFlags } from './command-line';
 import type { StartFailure } from './failure';
 import { readPages } from './http/pages';
 import { stateLocation } from './open-address';
@@ -11,8 +11,8 @@ import type { Terminal } from './terminal';
 import { readWebhookSetup, type WebhookSetup } from './webhook/setup';
 
 /** Everything that the command line names, read and checked. */
-export interface ServiceSetup {
-  readonly build: string;
+export interface ServiceSetup extends Pick<Program, 'build' | 'script'> {
+  readonly flags: ServiceFlags;
   readonly clusters: ClusterSetups;
   readonly access: AccessSetup;
   readonly standingCode: string | null;
@@ -29,13 +29,15 @@ export interface ServiceSetup {
 export interface Program {
   readonly build: string;
   readonly pagesFolder: string;
+  /** The built program, which threads are started from. Without it, all clusters run in the calling thread. */
+  readonly script?: URL | undefined;
 }
 
 /** Changes nothing, so bad input leaves no state folder behind. */
 export function readSetup(
   { flags, port }: CommandLine,
   env: NodeJS.ProcessEnv,
-  { build, pagesFolder }: Program,
+  { build, pagesFolder, script }: Program,
   terminal: Terminal,
 ): Result<ServiceSetup, StartFailure> {
   const access = readAccess(flags, terminal);
@@ -64,6 +66,8 @@ export function readSetup(
   if (!pages.ok) return pages;
   return ok({
     build,
+    script,
+    flags,
     clusters: clusters.value,
     access: access.value,
     standingCode: standingCode.value,

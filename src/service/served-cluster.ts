@@ -1,19 +1,89 @@
-import type { ClusterTag } from '../domain/session/installation/served-clusters';
-import type { SessionHolder } from '../engine/session/session-holder';
-import type { ServiceFiles } from './files/file-requests';
-import type { TenantGuard } from './guard/tenant-guard';
-import type { Webhook } from './webhook/webhook';
+import type { MessagePort, Worker } from 'node:worker_threads';
+import type { WebSocket } from 'ws';
+import { localMs, type DurationMs } from '../domain/base/time';
+import type { Person } from '../domain/session/access/roles';
+import type { ClusterTag, ListedCluster } from '../domain/session/installation/served-clusters';
+import { linkOver, type ClusterCalls, type Remote, type ServiceCalls } from './clusters/calls';
+import { unknownState, type ListedState } from './clusters/cluster-list';
+import { lineOver, type PageLine } from './http/page-line';
+import { metricsOf, type ClusterMetrics } from './metrics';
+import type { ClusterConfig } from './settings';
+import type { LockedFolder } from './state/state-folder';
+import type { Terminal } from './terminal';
 
-/** One of the service's clusters. Clusters share no connection, poll or stored data. */
-export interface ServedCluster extends ClusterTag {
-  readonly holder: SessionHolder;
-  readonly files: ServiceFiles;
-  readonly tenantGuard: TenantGuard;
-  readonly webhook: Webhook | null;
+/** The state of a cluster whose thread is silent for this long is unknown (ms). Prometheus gives a scrape 10 s. */
+export const maxSilence: DurationMs = 8000;
+
+export interface ServedClusterDeps extends ClusterTag, ClusterConfig {
+  readonly state: Pick<LockedFolder, 'requireLock' | 'fault' | 'noteFault'>;
+  readonly terminal: Terminal;
+  readonly fault: (error: unknown) => void;
+}
+
+/** The service's end of its link with one cluster. Clusters share no connection, poll or stored data. */
+export class ServedCluster implements ClusterTag {
+  readonly id: string;
+  readonly label: string | null;
   /** The origins that may frame its `embed.html`. */
   readonly frameOrigins: readonly string[];
   /** Its `accountPrefix` leads every account to the same API, so it can have no tenants. */
   readonly hasSharedPrefix: boolean;
+  readonly calls: Remote<ClusterCalls>;
+  readonly #fault: ServedClusterDeps['fault'];
+  readonly #pages = new Map<number, PageLine>();
+  #lastPage = 0;
+  #reported: { readonly state: ListedState; readonly at: number } | null = null;
+
+  constructor(
+    port: MessagePort | Worker,
+    { id, label, frameOrigins, settings, state, terminal, fault }: ServedClusterDeps,
+  ) {
+    this.id = id;
+    this.label = label;
+    this.frameOrigins = frameOrigins;
+    this.hasSharedPrefix = !settings.accountPrefix.includes('{account}');
+    this.#fault = fault;
+    const own: ServiceCalls = {
+      ...terminal,
+      toPage: (page, data, isRepeated) => this.#pages.get(page)?.send(data, isRepeated),
+      closePage: (page, code, reason) => this.#pages.get(page)?.close(code, reason),
+      report: (listed) => void (this.#reported = { state: listed, at: performance.now() }),
+      requireLock: state.requireLock,
+      diskFault: state.fault,
+      noteDiskFault: state.noteFault,
+    };
+    this.calls = linkOver(port, () => own);
+  }
+
+  listed(): ListedCluster {
+    const { id, label } = this;
+    const { state, at } = this.#reported ?? { state: { name: null, key: null, ...unknownState }, at: 0 };
+    return { id, label: label ?? id, ...state, ...(performance.now() - at > maxSilence && unknownState) };
+  }
+
+  async metrics(): Promise<ClusterMetrics> {
+    let timer: NodeJS.Timeout | undefined;
+    const silent = new Promise<null>((resolve) => (timer = setTimeout(() => resolve(null), maxSilence)));
+    const metrics = await Promise.race([this.calls.metrics(), silent]).finally(() => clearTimeout(timer));
+    return {
+      context: this.label,
+      metrics: metrics ?? metricsOf({ view: null, webhook: null, now: localMs(Date.now()) }),
+    };
+  }
+
+  /** Serves an admitted page. Closing it stops its requests and jobs, whether or not the page ever confirms. */
+  servePage(socket: WebSocket, build: string | null, person: Person): PageLine['close'] {
+    const page = (this.#lastPage += 1);
+    const line = lineOver(socket, person, {
+      receive: (data) => this.calls.fromPage(page, data).catch(this.#fault),
+      end: () => {
+        if (this.#pages.delete(page)) this.calls.endPage(page).catch(this.#fault);
+      },
+    });
+    this.#pages.set(page, line);
+    this.calls.openPage(page, person, build).catch(this.#fault);
+    return line.close;
+  }
 }
 
 export type ServedClusters = readonly [ServedCluster, ...ServedCluster[]];

@@ -22,6 +22,8 @@ export interface RunningService {
   readonly stateFolder: string;
   /** Reports an otherwise uncaught error. */
   readonly fault: (error: unknown) => void;
+  /** Resolves if it cannot go on, and must be stopped. */
+  readonly broken: Promise<StartFailure>;
   /** Closes the pages and saves the state. */
   readonly stop: () => Promise<void>;
 }
@@ -33,7 +35,7 @@ export async function startService(
 ): Promise<Result<RunningService, StartFailure>> {
   const opened = await openClusters(setup, terminal);
   if (!opened.ok) return opened;
-  const { stateFolder, served: clusters, metrics, fault } = opened.value;
+  const { stateFolder, served: clusters, fault, broken } = opened.value;
   const walls = await Walls.open({ stateFolder, now: Date.now, warn: terminal.warn });
   const listening = await listen(setup.access, setup.port);
   if (!listening.ok) {
@@ -51,7 +53,7 @@ export async function startService(
     setup.metricsToken,
   );
   const sockets = new PageSockets(gate, clusters);
-  const routes = { pages: setup.pages, gate, sockets, clusters, walls, frameTokens, metrics, terminal };
+  const routes = { pages: setup.pages, gate, sockets, clusters, walls, frameTokens, terminal };
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
   server.on('request', (request, response) => {
     route(routes, request, response).catch((error: unknown) => {
@@ -68,7 +70,7 @@ export async function startService(
     await opened.value.close();
   };
   const started = await opened.value.start(url);
-  if (started.ok) return ok({ url, port, stateFolder, fault, stop });
+  if (started.ok) return ok({ url, port, stateFolder, fault, broken, stop });
   await stop();
   return started;
 }

@@ -9,7 +9,7 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { openCluster } from '../service/clusters/open-cluster';
 import { readClusters } from '../service/clusters/read-clusters';
 import type { ServiceFlags } from '../service/command-line';
-import { openStateFolder } from '../service/state/state-folder';
+import { lockStateFolder } from '../service/state/state-folder';
 import type { Terminal } from '../service/terminal';
 import { valueOf } from './nats-home';
 import { temporaryFolder } from './state-folder';
@@ -54,20 +54,19 @@ export function recordingTerminal() {
 export async function serveCluster(flags: ServiceFlags, env: NodeJS.ProcessEnv = {}) {
   const { terminal, output } = recordingTerminal();
   const [setup] = valueOf(readClusters(flags, env, terminal));
-  const state = valueOf(await openStateFolder(flags.state ?? temporaryFolder(), terminal.warn));
+  const state = valueOf(await lockStateFolder(flags.state ?? temporaryFolder(), terminal.warn));
   const cluster = await openCluster(setup, {
     state,
     label: null,
     build: 'test',
     webhook: null,
     terminal,
-    url: () => '',
   });
   let stopped: Promise<void> | undefined;
   const stop = () => (stopped ??= cluster.stop().then(() => state.close()));
   onTestFinished(stop);
-  const started = await cluster.start();
-  const { holder } = cluster.served;
+  const started = await cluster.start('');
+  const { holder } = cluster;
   const servers = () => [...(holder.view?.model.servers.values() ?? [])].sort((a, b) => a.name.localeCompare(b.name));
   return { failure: started.ok ? null : started.error.problem, holder, servers, output, stop };
 }

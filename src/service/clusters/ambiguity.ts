@@ -2,7 +2,7 @@ import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
 import type { NatsTarget, TargetFlags } from '../nats/target';
 
-/** All clusters share one thread, and the switch shows them without scrolling. */
+/** Each cluster takes a thread, and the switch shows them all without scrolling. */
 export const maxClusters = 10;
 
 const connectionFlags = [

@@ -1,13 +1,14 @@
 import { worstState } from '../../domain/cluster/diagnosis/worst-state';
 import type { ListedCluster } from '../../domain/session/installation/served-clusters';
-import type { ServedCluster } from '../served-cluster';
+import type { SessionHolder } from '../../engine/session/session-holder';
 
-/** The state of each cluster, from what the service knows anyway. Sends nothing to them. */
-export function listClusters(clusters: readonly ServedCluster[]): readonly ListedCluster[] {
-  return clusters.map(({ id, label, holder: { view, status } }) => {
-    const isConnected = status.link === 'live';
-    const row = view?.cluster ?? null;
-    const names = { id, label: label ?? id, name: row?.name ?? null, key: row?.key ?? null };
-    return { ...names, isConnected, ...worstState(isConnected ? row : null) };
-  });
+export type ListedState = Omit<ListedCluster, 'id' | 'label'>;
+
+export const unknownState = { isConnected: false, ...worstState(null) };
+
+/** From what the service knows anyway. Sends nothing to the cluster. */
+export function listedState({ view, status }: SessionHolder): ListedState {
+  const row = view?.cluster ?? null;
+  const state = status.link === 'live' ? { isConnected: true, ...worstState(row) } : unknownState;
+  return { name: row?.name ?? null, key: row?.key ?? null, ...state };
 }

@@ -2,21 +2,24 @@ import { join } from 'node:path';
 import { createCommands } from '../../commands/create-commands';
 import type { DurationMs } from '../../domain/base/time';
 import type { ConnectProblem } from '../../domain/session/access/errors';
+import type { ClusterTag } from '../../domain/session/installation/served-clusters';
 import type { EngineDeps } from '../../engine/deps';
+import type { SessionHolder } from '../../engine/session/session-holder';
 import { systemClock } from '../../engine/system-clock';
 import { err, ok, type Result } from '../../lib/result';
 import { ClusterSession } from '../cluster-session';
 import type { StartFailure } from '../failure';
 import { AwaitedRanges } from '../files/awaited-ranges';
 import { Downloads } from '../files/downloads';
+import type { ServiceFiles } from '../files/file-calls';
 import { TenantGuard } from '../guard/tenant-guard';
 import { knownServers } from '../known-servers';
 import type { MetricsInput } from '../metrics';
 import { Monitoring } from '../monitoring/monitoring';
 import { serviceTransport } from '../nats/service-transport';
-import type { ServedCluster } from '../served-cluster';
 import { fileHistoryStore } from '../state/history-store';
-import type { StateFolder } from '../state/state-folder';
+import type { LockedFolder } from '../state/state-folder';
+import { openStores } from '../state/state-stores';
 import type { Terminal } from '../terminal';
 import type { WebhookSetup } from '../webhook/setup';
 import { readWebhookState, Webhook } from '../webhook/webhook';
@@ -24,21 +27,22 @@ import type { ClusterSetup } from './read-clusters';
 
 export interface ClusterDeps {
   /** Used by no other cluster. */
-  readonly state: StateFolder;
+  readonly state: Pick<LockedFolder, 'path' | 'fault'>;
   /** `null`: the service has no other cluster. */
   readonly label: string | null;
   readonly build: string;
   readonly webhook: WebhookSetup | null;
   readonly terminal: Terminal;
-  /** Where the service listens. Known once the cluster is started. */
-  readonly url: () => string;
 }
 
-export interface OpenCluster {
-  readonly served: ServedCluster;
+export interface OpenCluster extends ClusterTag {
+  readonly holder: SessionHolder;
+  readonly webhook: Webhook | null;
+  readonly files: ServiceFiles;
+  readonly tenantGuard: TenantGuard;
   readonly metrics: () => MetricsInput;
   /** Resolves after the first attempt to sign in. Only a service's single cluster can fail. */
-  readonly start: () => Promise<Result<null, StartFailure>>;
+  readonly start: (url: string) => Promise<Result<null, StartFailure>>;
   readonly stop: () => Promise<void>;
 }
 
@@ -47,7 +51,7 @@ const outageProblems: readonly ConnectProblem['code'][] = ['unreachable', 'noRep
 
 /** Creates everything that belongs to one cluster. Connects to nothing yet. */
 export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promise<OpenCluster> {
-  const { id, target, monitors, accounts, streaming, settings, frameOrigins } = setup;
+  const { id, target, monitors, accounts, streaming } = setup;
   const { state, label, build, terminal } = deps;
   const urls = [...target.signIn.urls, ...monitors.map(({ url }) => url)];
   const servers = await knownServers(state.path, urls, terminal.warn);
@@ -64,8 +68,9 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
   const clock = { ...systemClock(), processorTime };
   const downloads = await Downloads.open({ folder: join(state.path, 'downloads'), clock, warn: terminal.warn });
   const history = fileHistoryStore(state.path, terminal.warn);
+  const stored = await openStores(state.path, terminal.warn);
   const engine: EngineDeps = {
-    ...state.stores,
+    ...stored.stores,
     isLabelled: true,
     entry: 'full',
     build,
@@ -82,6 +87,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
   };
   const session = new ClusterSession(engine, { ...setup, monitoring, terminal, onConnected: () => servers.reached() });
   const { holder } = session;
+  let listening = '';
   const webhook =
     deps.webhook &&
     new Webhook(await readWebhookState(state.path, terminal.warn), {
@@ -89,29 +95,25 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
       stateFolder: state.path,
       clock,
       terminal,
-      origin: { url: deps.url, tag: { id, label }, targetName: target.name },
+      origin: { url: () => listening, tag: { id, label }, targetName: target.name },
       situation: () => session.situation,
       onError: holder.fault,
     });
   return {
-    served: {
-      id,
-      label,
-      holder,
-      webhook,
-      frameOrigins,
-      hasSharedPrefix: !settings.accountPrefix.includes('{account}'),
-      files: { awaited: new AwaitedRanges(clock), downloads },
-      tenantGuard: new TenantGuard(clock),
-    },
+    id,
+    label,
+    holder,
+    webhook,
+    files: { awaited: new AwaitedRanges(clock), downloads },
+    tenantGuard: new TenantGuard(clock),
     metrics: () => ({
-      context: label,
       view: session.situation.view,
       webhook,
       isStateFailing: state.fault() !== null,
       now: clock.now(),
     }),
-    async start() {
+    async start(url) {
+      listening = url;
       const signedIn = await session.start();
       if (!signedIn.ok) {
         const failure = session.explain(signedIn.error);
@@ -127,6 +129,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
       session.stop();
       await Promise.all([webhook?.stop(), history.settled()]);
       await downloads.close();
+      await stored.close();
     },
   };
 }

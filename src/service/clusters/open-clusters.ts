@@ -1,12 +1,12 @@
+import { localMs } from '../../domain/base/time';
 import { FaultReporter } from '../../engine/session/fault';
 import { invariant } from '../../lib/invariant';
 import { ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
-import { renderMetrics } from '../metrics';
 import type { ServiceSetup } from '../read-setup';
-import type { ServedClusters } from '../served-cluster';
+import { ServedCluster, type ServedClusters } from '../served-cluster';
 import { terminalOf, type Terminal } from '../terminal';
-import { openCluster } from './open-cluster';
+import { runCluster } from './run-cluster';
 import { openServiceState } from './service-state';
 
 /** The service's clusters, with their state folders locked. */
@@ -15,7 +15,8 @@ export interface OpenClusters {
   readonly stateFolder: string;
   /** The first is the one whose state is in that folder, so that `/` stays with it in any order. */
   readonly served: ServedClusters;
-  readonly metrics: () => string;
+  /** Resolves if a cluster's thread ends by itself, as when it runs out of memory. */
+  readonly broken: Promise<StartFailure>;
   /** Reports an error that belongs to no cluster. */
   readonly fault: (error: unknown) => void;
   /** Signs in, and waits for that only if there is a single cluster. `url` is where the service listens. */
@@ -31,38 +32,37 @@ export async function openClusters(
   const opened = await openServiceState(setup.state, setup.clusters, terminal);
   if (!opened.ok) return opened;
   const { home, clusters, announce, close } = opened.value;
-  const { build, webhook } = setup;
   const isAlone = clusters.length === 1;
-  let url = '';
-  const all = await Promise.all(
-    clusters
-      .toSorted((a, b) => Number(b.state.path === home) - Number(a.state.path === home))
-      .map(({ setup: cluster, state }) => {
-        const label = isAlone ? null : cluster.label;
-        const own = terminalOf(label, terminal);
-        if (!isAlone || state.path !== home) own.say(`Audit log and history: ${state.path}`);
-        return openCluster(cluster, { state, label, build, webhook, terminal: own, url: () => url });
-      }),
-  );
-  const [first, ...others] = all;
-  invariant(first !== undefined, 'a service has a cluster');
   const faults = new FaultReporter(
-    () => first.served.holder.engine.clock.now(),
+    () => localMs(Date.now()),
     (what) => terminal.warn(`Internal error: ${what}`),
   );
   const fault = (error: unknown) => faults.report(error);
+  const all = clusters
+    .toSorted((a, b) => Number(b.state.path === home) - Number(a.state.path === home))
+    .map(({ setup: cluster, state }) => {
+      const label = isAlone ? null : cluster.label;
+      const deps = { state, label, terminal: terminalOf(label, terminal) };
+      if (!isAlone || state.path !== home) deps.terminal.say(`Audit log and history: ${state.path}`);
+      const run = runCluster(setup, cluster, deps);
+      return { ...run, served: new ServedCluster(run.port, { ...cluster, ...deps, fault }) };
+    });
+  const [first, ...others] = all.map(({ served }) => served);
+  invariant(first !== undefined, 'a service has a cluster');
   return ok({
     stateFolder: home,
-    served: [first.served, ...others.map(({ served }) => served)],
-    metrics: () => renderMetrics(all.map(({ metrics }) => metrics())),
+    served: [first, ...others],
     fault,
-    async start(listening) {
-      url = listening;
+    broken: Promise.race(all.map(({ broken }) => broken)),
+    async start(url) {
       announce(url);
-      if (isAlone) return first.start();
-      for (const { start } of all) start().catch(fault);
+      if (isAlone) return first.calls.start(url);
+      for (const { served } of all) served.calls.start(url).catch(fault);
       return ok(null);
     },
-    close: () => Promise.all(all.map(({ stop }) => stop())).then(close),
+    async close() {
+      await Promise.all(all.map(({ served, broken, end }) => Promise.race([served.calls.stop(), broken]).then(end)));
+      await close();
+    },
   });
 }

@@ -2,7 +2,7 @@ import { join, resolve } from 'node:path';
 import { err, ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
 import { unusable } from '../state/failures';
-import { openStateFolder, type StateFolder } from '../state/state-folder';
+import { lockStateFolder, type LockedFolder } from '../state/state-folder';
 import { terminalOf, type Terminal } from '../terminal';
 import { chooseHome, ownerOf, withKeptId } from './cluster-folders';
 import type { ClusterSetup, ClusterSetups } from './read-clusters';
@@ -14,7 +14,7 @@ export type StateLocation = { readonly given: string } | { readonly folderOf: (l
 export interface ServiceState {
   /** Holds what belongs to the service as a whole. Usually the folder of one of the clusters as well. */
   readonly home: string;
-  readonly clusters: readonly { readonly setup: ClusterSetup; readonly state: StateFolder }[];
+  readonly clusters: readonly { readonly setup: ClusterSetup; readonly state: LockedFolder }[];
   readonly announce: (url: string) => void;
   readonly close: () => Promise<void>;
 }
@@ -25,14 +25,14 @@ export async function openServiceState(
   setups: ClusterSetups,
   terminal: Terminal,
 ): Promise<Result<ServiceState, StartFailure>> {
-  const opened: StateFolder[] = [];
+  const opened: LockedFolder[] = [];
   const close = async () => {
     await Promise.all(opened.map((folder) => folder.close()));
   };
-  const open = async (path: string, label: string | null): Promise<Result<StateFolder, StartFailure>> => {
+  const open = async (path: string, label: string | null): Promise<Result<LockedFolder, StartFailure>> => {
     const known = opened.find((folder) => folder.path === resolve(path));
     if (known !== undefined) return ok(known);
-    const folder = await openStateFolder(path, terminalOf(setups.length > 1 ? label : null, terminal).warn);
+    const folder = await lockStateFolder(path, terminalOf(setups.length > 1 ? label : null, terminal).warn);
     if (folder.ok) opened.push(folder.value);
     return folder;
   };

@@ -3,13 +3,16 @@ import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'nod
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
+import { MessageChannel } from 'node:worker_threads';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { err } from '../../lib/result';
 import { FakeLinkClock } from '../../testing/fakes/fake-link';
 import { temporaryFolder } from '../../testing/state-folder';
+import { linkOver } from '../clusters/calls';
 import { AwaitedRanges } from './awaited-ranges';
 import { Downloads, reservedBytes } from './downloads';
+import { fileCalls, type FileCalls } from './file-calls';
 import { serveFileRequest } from './file-requests';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
@@ -22,12 +25,14 @@ async function world(room = 1000, folder = join(temporaryFolder(), 'downloads'))
   const freeBytes = () => Promise.resolve(stored().reduce((free, { size }) => free - size, reservedBytes + room));
   const downloads = await Downloads.open({ folder, clock, freeBytes, warn: (text) => warnings.push(text) });
   const awaited = new AwaitedRanges(clock);
+  const { port1, port2 } = new MessageChannel();
+  onTestFinished(() => port1.close());
+  linkOver(port1, () => fileCalls({ awaited, downloads }));
+  const files = linkOver<FileCalls>(port2, () => ({}));
   const served: Promise<void>[] = [];
   const server = createServer((request, response) => {
     const person = request.headers['from'] ?? 'ann';
-    served.push(
-      serveFileRequest({ awaited, downloads }, person, new URL(request.url!, 'http://page'), request, response),
-    );
+    served.push(serveFileRequest(files, person, new URL(request.url!, 'http://page'), request, response));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => server.close().closeAllConnections());

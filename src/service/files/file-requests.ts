@@ -2,55 +2,56 @@ import { open } from 'node:fs/promises';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
+import type { Remote } from '../clusters/calls';
 import { end } from '../http/respond.mjs';
 import { errorCode, unlessMissing } from '../state/files';
-import type { AwaitedRange, AwaitedRanges } from './awaited-ranges';
-import type { Downloads, KeptDownload } from './downloads';
-
-/** The files that travel between the service and its pages. */
-export interface ServiceFiles {
-  readonly awaited: AwaitedRanges;
-  readonly downloads: Downloads;
-}
+import type { FileCalls } from './file-calls';
 
 const expired = 'This download is no longer available. Start it again in Conclave.';
 
 /** Handles an admitted request for a file's address. With `?check`, a page asks whether a download is still there. */
 export async function serveFileRequest(
-  { awaited, downloads }: ServiceFiles,
+  files: Remote<FileCalls>,
   person: string,
   { pathname, searchParams }: URL,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
   const address = pathname.slice(1);
-  if (request.method === 'PUT') await receiveRange(awaited.at(address), request, response);
+  if (request.method === 'PUT') await receiveRange(files, address, request, response);
   else if (request.method === 'GET')
-    await sendDownload(downloads.at(address, person), searchParams.has('check'), response);
+    await sendDownload(files, { address, person, isCheck: searchParams.has('check') }, response);
   else end(response.setHeader('Allow', 'GET, PUT'), 405, 'Only GET and PUT are allowed.');
 }
 
 async function receiveRange(
-  range: AwaitedRange | undefined,
+  files: Remote<FileCalls>,
+  address: string,
   request: IncomingMessage,
   response: ServerResponse,
 ): Promise<void> {
+  const length = await files.awaitedLength(address);
   // Node reads exactly as many bytes as this header announces.
-  if (range !== undefined && request.headers['content-length'] === String(range.length)) {
-    range.settle(await buffer(request).catch(() => null));
+  if (length !== null && request.headers['content-length'] === String(length)) {
+    await files.settleRange(address, await buffer(request).catch(() => null));
     response.writeHead(204).end();
     return;
   }
-  range?.settle(null);
+  await files.settleRange(address, null);
   // Closing spares the service from reading a body of any size.
-  end(response.setHeader('Connection', 'close'), range ? 400 : 404, 'The service did not ask for these bytes.');
+  end(
+    response.setHeader('Connection', 'close'),
+    length === null ? 404 : 400,
+    'The service did not ask for these bytes.',
+  );
 }
 
 async function sendDownload(
-  download: KeptDownload | undefined,
-  isCheck: boolean,
+  files: Remote<FileCalls>,
+  { address, person, isCheck }: { readonly address: string; readonly person: string; readonly isCheck: boolean },
   response: ServerResponse,
 ): Promise<void> {
+  const download = await files.download(address, person);
   const file = download && (await unlessMissing(open(download.path)));
   if (!file) {
     end(response, 404, expired);
@@ -61,8 +62,7 @@ async function sendDownload(
       end(response, 200, 'Available.');
       return;
     }
-    download.onFetch?.();
-    download.onFetch = null;
+    await files.noteDownload(address, person, 'fetched');
     response.writeHead(200, {
       'Content-Type': 'application/octet-stream',
       // The page's link names the file, so no name from the cluster reaches a header.
@@ -72,7 +72,7 @@ async function sendDownload(
     });
     response.write(download.head);
     await pipeline(file.createReadStream(), response);
-    download.isSaved = true;
+    await files.noteDownload(address, person, 'saved');
   } catch (error) {
     // The user has cancelled the download.
     if (errorCode(error) !== 'ERR_STREAM_PREMATURE_CLOSE') throw error;

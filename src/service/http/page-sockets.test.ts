@@ -9,9 +9,7 @@ import type { ServedCluster } from '../served-cluster';
 import { listen } from './listen';
 import { PageSockets } from './page-sockets';
 
-/** Its pages are of another build, so they get no further than the greeting. */
-const engine = { build: 'new', entry: 'full' };
-const cluster = { id: 'one', label: 'one', holder: { engine } } as unknown as ServedCluster;
+const cluster = { id: 'one', servePage: (socket: WebSocket) => socket.close.bind(socket) } as unknown as ServedCluster;
 
 const admission = (session: string, isValid: boolean): Admission => ({
   person: { name: session, role: 'viewer' },

@@ -10,7 +10,7 @@ import { holderKey, rightsKey } from '../access/holder';
 import { noTenants } from '../access/refusals';
 import type { ServedClusters } from '../served-cluster';
 import { securityHeaders } from './headers.mjs';
-import { servePageSocket, type ClosePage } from './page-socket';
+import type { PageLine } from './page-line';
 import { placeOf } from './place';
 
 /** A page that is gone without closing its socket would keep its watches, and their polls, alive (ms). */
@@ -27,7 +27,7 @@ const maxPagesOfTenants = 1500;
 
 interface OpenPage {
   admission: Admission;
-  readonly close: ClosePage;
+  readonly close: PageLine['close'];
   isResponding: boolean;
 }
 
@@ -62,7 +62,7 @@ export class PageSockets {
       return;
     }
     socketServer(limitsOf(person).messageBytes).handleUpgrade(request, connection, head, (socket) => {
-      const close = servePageSocket(socket, target.searchParams.get('build'), cluster, person);
+      const close = cluster.servePage(socket, target.searchParams.get('build'), person);
       const page: OpenPage = { admission: admitted.value, close, isResponding: true };
       this.#pages.set(socket, page);
       socket.on('pong', () => (page.isResponding = true));

@@ -4,12 +4,10 @@ import type { Person } from '../../domain/session/access/roles';
 import type { Admission } from '../access/admission';
 import type { Gate } from '../access/gate';
 import { holderKey } from '../access/holder';
-import { auditRoute } from '../audit-route';
-import { listClusters } from '../clusters/cluster-list';
 import { filesPath } from '../files/addresses';
 import { serveFileRequest } from '../files/file-requests';
 import { frameTokensPath, serveFrameTokens, type TokensRouteDeps } from '../frames/tokens-route';
-import { metricsType } from '../metrics';
+import { metricsType, renderMetrics } from '../metrics';
 import type { ServedClusters } from '../served-cluster';
 import type { Walls } from '../walls/walls';
 import { serveWalls } from '../walls/walls-route';
@@ -29,7 +27,6 @@ export interface RouteDeps extends TokensRouteDeps {
   readonly sockets: PageSockets;
   readonly clusters: ServedClusters;
   readonly walls: Walls;
-  readonly metrics: () => string;
 }
 
 /** Handles every request that is not for a WebSocket. */
@@ -44,7 +41,7 @@ export async function route(deps: RouteDeps, request: IncomingMessage, response:
   // Not the state of the cluster: a supervisor would remove the console just when it is needed. Probes send any host.
   if (path === '/livez' || path === '/readyz') end(response, 200, 'ok');
   // So do scrapers, and a site that borrows this machine's address does not have the token.
-  else if (path === '/metrics' && deps.gate.hasMetricsToken(request)) send(response, metricsType, deps.metrics());
+  else if (path === '/metrics' && deps.gate.hasMetricsToken(request)) await sendMetrics(deps.clusters, response);
   else if (foreign !== null) refuse(response, foreign);
   else if (serveOutsideClusters(deps, request, response)) return;
   else if (place.ok) await serve(deps, { ...place.value, request, response });
@@ -65,14 +62,11 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
 
   if (path === '/session') await serveSession(deps.gate, deps.sockets, call);
   else if (path === '/metrics') await scrape(deps, call);
-  else if (path === '/clusters') await guarded('listClusters', () => sendJson(response, listClusters(deps.clusters)));
+  else if (path === '/clusters') await guarded('listClusters', () => sendList(deps.clusters, response));
   else if (path === '/webhook')
     await guarded(isPost ? 'testWebhook' : 'webhookStatus', async ({ person }) => {
-      if (isPost && cluster.webhook) {
-        auditRoute(cluster.holder, person, 'testWebhook', null);
-        await cluster.webhook.test(person.name);
-      }
-      sendJson(response, cluster.webhook?.status ?? null);
+      if (isPost) await cluster.calls.testWebhook(person);
+      sendJson(response, await cluster.calls.webhookStatus());
     });
   else if (path === '/walls' || path.startsWith('/walls/'))
     await guarded('manageWalls', ({ person }) => serveWalls(deps, call, person));
@@ -80,7 +74,7 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
     await guarded('issueFrameTokens', (issuer) => serveFrameTokens(deps, call, issuer));
   else if (path.startsWith(`/${filesPath}`))
     await guarded('transferFiles', ({ person }) =>
-      serveFileRequest(cluster.files, holderKey(person), target, request, response),
+      serveFileRequest(cluster.calls, holderKey(person), target, request, response),
     );
   // The service applies the other settings itself. This one is public anyway, in a header.
   else if (path === '/config.json') sendJson(response, { embed: { origins: cluster.frameOrigins } });
@@ -92,9 +86,18 @@ function forbidden(person: Person, operation: Operation): string {
   return role === null ? 'This is not available within your account or scopes.' : `This needs the role ${role}.`;
 }
 
-async function scrape({ gate, metrics }: RouteDeps, call: HttpCall): Promise<void> {
+async function scrape({ gate, clusters }: RouteDeps, call: HttpCall): Promise<void> {
   const { request, response } = call;
   const refusal = await gate.checkMetrics(request, call);
-  if (refusal === null) send(response, metricsType, metrics());
+  if (refusal === null) await sendMetrics(clusters, response);
   else refuse(response.setHeader('WWW-Authenticate', 'Bearer'), refusal);
+}
+
+async function sendMetrics(clusters: ServedClusters, response: ServerResponse): Promise<void> {
+  send(response, metricsType, renderMetrics(await Promise.all(clusters.map((cluster) => cluster.metrics()))));
+}
+
+function sendList(clusters: ServedClusters, response: ServerResponse): void {
+  const list = clusters.map((cluster) => cluster.listed());
+  sendJson(response, list);
 }

@@ -4,7 +4,7 @@ import { dirname, resolve } from 'node:path';
 import type { Cancel, Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 import { causeOf } from './files';
-import { putFile, type FileContent } from './put-file';
+import { putFile, replacementsDone, type FileContent } from './put-file';
 
 export const diskRetryPeriod: DurationMs = 5000;
 
@@ -19,12 +19,14 @@ export interface StateDiskDeps {
   /** Resolves once this process has the folder's lock, which a failing disk can delay. Nothing is written without it. */
   readonly lock: () => Promise<void>;
   readonly warn: (text: string) => void;
+  /** Called when the disk begins to fail, and with `null` when all is written again. */
+  readonly onFault?: (cause: string | null) => void;
 }
 
 /** By folder. */
 const disks = new Map<string, StateDisk>();
 
-/** Of the innermost state folder that contains the path, if this process has it open. */
+/** Of the innermost state folder that contains the path, if this thread has it open. */
 export function diskOf(path: string): StateDisk | undefined {
   const full = resolve(path);
   return disks.get(full) ?? (dirname(full) === full ? undefined : diskOf(dirname(full)));
@@ -61,24 +63,34 @@ export class StateDisk {
 
   /** For a write that its caller repeats until it succeeds. */
   async attempt(path: string, write: () => Promise<void>): Promise<void> {
-    const { folder, lock, warn } = this.#deps;
     try {
-      await lock();
+      await this.#deps.lock();
       await write();
     } catch (error) {
-      if (this.fault === null)
-        warn(`The state folder ${folder} cannot be written (${causeOf(error)}). Changes wait in memory until it can.`);
-      this.#faults.set(path, causeOf(error));
+      this.note(path, causeOf(error));
       this.#retryLater();
       throw error;
     }
-    if (this.#faults.delete(path) && this.fault === null) warn(`The state folder ${folder} can be written again.`);
+    this.note(path, null);
+  }
+
+  /** Records why the latest write to a path has failed. `null`: it has not. */
+  note(path: string, cause: string | null): void {
+    const { folder, warn, onFault } = this.#deps;
+    const wasFailing = this.fault !== null;
+    if (cause === null) this.#faults.delete(path);
+    else this.#faults.set(path, cause);
+    if (wasFailing === (this.fault !== null)) return;
+    onFault?.(cause);
+    if (cause === null) warn(`The state folder ${folder} can be written again.`);
+    else warn(`The state folder ${folder} cannot be written (${cause}). Changes wait in memory until it can.`);
   }
 
   /** Tries once more to write what is held, and says what is lost. */
   async close(): Promise<void> {
     const { folder, warn } = this.#deps;
     if (disks.get(folder) !== this) return;
+    await replacementsDone(folder);
     await this.#writeHeld();
     disks.delete(folder);
     this.#cancelRetry?.();

@@ -1,36 +1,36 @@
-import { access, chmod, constants, readdir, rm } from 'node:fs/promises';
+import { access, chmod, constants } from 'node:fs/promises';
 import { homedir } from 'node:os';
 import { delimiter, isAbsolute, join, resolve } from 'node:path';
 import type { Clock } from '../../domain/base/clock';
-import type { EngineDeps } from '../../engine/deps';
 import { systemClock } from '../../engine/system-clock';
 import { err, ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
-import { FileAuditStore } from './audit-store';
-import { FileDocumentStore } from './document-store';
 import { unusable } from './failures';
-import { createFolder, folderMode, isDiskFault, unlessMissing } from './files';
+import { createFolder, folderMode, isDiskFault } from './files';
 import { FolderLock } from './folder-lock';
 import { checkFormat, ensureFormat, hasFormat, writeFormat } from './format';
 import { takeOver } from './hand-over';
-import { FileInventoryStore } from './inventory-store';
-import { FileKnownClusterStore } from './known-cluster-store';
 import { holderOf } from './lock';
-import { replacementsDone } from './put-file';
 import { safeName } from './safe-name';
 import { StateDisk } from './state-disk';
+import { openStores, type StateStores } from './state-stores';
 
 /** The folder in which one service keeps what outlives it. */
-export interface StateFolder {
+export interface LockedFolder {
   readonly path: string;
-  readonly stores: Pick<EngineDeps, 'clusters' | 'inventory' | 'audit' | 'documents'>;
   /** Why it cannot be written, such as `ENOSPC`. `null`: it can. */
   readonly fault: () => string | null;
+  /** For another thread that writes to it: rejects unless this service has the lock. */
+  readonly requireLock: () => Promise<void>;
+  /** Why that thread cannot write. `null`: it can again. */
+  readonly noteFault: (cause: string | null) => void;
   /** Says where this service listens, for other processes that find the folder in use. */
   announce(url: string): void;
-  /** Waits for pending writes and releases the lock. The stores refuse later calls. */
+  /** Waits for pending writes and releases the lock. */
   close(): Promise<void>;
 }
+
+export type StateFolder = LockedFolder & Pick<StateStores, 'stores'>;
 
 export function defaultStateFolder(name: string, env: NodeJS.ProcessEnv): string {
   // systemd lists all of a unit's state directories.
@@ -42,11 +42,11 @@ export function defaultStateFolder(name: string, env: NodeJS.ProcessEnv): string
 }
 
 /** Creates the folder if necessary, and locks it. `warn` receives problems that the service can live with. */
-export async function openStateFolder(
+export async function lockStateFolder(
   path: string,
   warn: (text: string) => void,
   clock: Pick<Clock, 'now' | 'after'> = systemClock(),
-): Promise<Result<StateFolder, StartFailure>> {
+): Promise<Result<LockedFolder, StartFailure>> {
   const folder = resolve(path);
   let announced: string | null = null;
   const lock = new FolderLock(folder, { url: () => announced, onMessage: (text) => takeOver(folder, text) });
@@ -55,19 +55,16 @@ export async function openStateFolder(
     await createFolder(folder);
     const refusal = (await checkFormat(folder)) ?? (await prepare(folder, lock, warn));
     if (refusal) return await fail(refusal);
-    const stores = await openStores(folder, warn);
     const disk = new StateDisk({ folder, clock, warn, lock: () => lock.require() });
     // Shows a failing disk now, and not at the first action.
     await writeFormat(folder).catch(() => undefined);
     return ok({
       path: folder,
-      stores,
       fault: () => disk.fault,
+      requireLock: () => lock.require(),
+      noteFault: (cause) => disk.note(folder, cause),
       announce: (url) => void (announced = url),
       async close() {
-        await Promise.all([stores.audit.close(), stores.clusters.close().then(() => stores.inventory.close())]);
-        await stores.documents.close();
-        await replacementsDone(folder);
         await disk.close();
         await lock.release();
       },
@@ -75,6 +72,16 @@ export async function openStateFolder(
   } catch (error) {
     return fail(unusable(folder, error));
   }
+}
+
+/** Locks the folder, and opens its stores in this thread. */
+export async function openStateFolder(
+  ...[path, warn, clock]: Parameters<typeof lockStateFolder>
+): Promise<Result<StateFolder, StartFailure>> {
+  const locked = await lockStateFolder(path, warn, clock);
+  if (!locked.ok) return locked;
+  const { stores, close } = await openStores(locked.value.path, warn);
+  return ok({ ...locked.value, stores, close: () => close().then(() => locked.value.close()) });
 }
 
 /** A failing disk stops only the first start in a folder. Later, people and alerts depend on the service. */
@@ -99,25 +106,4 @@ async function prepare(folder: string, lock: FolderLock, warn: (text: string) =>
 export async function runningAt(path: string): Promise<string | null> {
   const holder = await holderOf(resolve(path)).catch(() => null);
   return holder?.url ?? null;
-}
-
-async function openStores(folder: string, warn: (text: string) => void) {
-  const clock = systemClock();
-  const audit = new FileAuditStore({ folder: join(folder, 'audit'), clock, warn });
-  const inventory = new FileInventoryStore({ folder: join(folder, 'inventory'), clock, warn });
-  const clusters = new FileKnownClusterStore({
-    path: join(folder, 'clusters.json'),
-    // The audit log and the documents are kept, because they record what people did.
-    evict: (cluster) => inventory.remove(cluster).then(() => removeHistory(folder, cluster)),
-    warn,
-  });
-  await audit.prune();
-  return { clusters, inventory, audit, documents: new FileDocumentStore(join(folder, 'documents'), warn) };
-}
-
-async function removeHistory(folder: string, cluster: string): Promise<void> {
-  const history = join(folder, 'history');
-  for (const name of (await unlessMissing(readdir(history))) ?? []) {
-    if (name.startsWith(`${safeName(cluster)}.`)) await rm(join(history, name), { force: true });
-  }
 }

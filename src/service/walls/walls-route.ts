@@ -12,7 +12,6 @@ import {
 } from '../../domain/session/access/walls';
 import { err, ok, type Result } from '../../lib/result';
 import type { HttpRefusal } from '../access/admission';
-import { auditRoute } from '../audit-route';
 import type { HttpCall } from '../http/place';
 import { refuse, sendJson } from '../http/reply';
 import type { RouteDeps } from '../http/routes';
@@ -47,7 +46,7 @@ export async function serveWalls(deps: RouteDeps, call: HttpCall, person: Person
     return;
   }
   const shown = deps.clusters.find(({ id }) => id === changed.value.wall.cluster) ?? call.cluster;
-  auditRoute(shown.holder, person, 'manageWalls', changed.value);
+  void shown.calls.auditWall(person, changed.value);
   if (await deps.walls.save())
     sendJson(response, { wall: listed(deps, changed.value.wall), code: changed.value.code } satisfies ChangedWall);
   else refuse(response, notSaved);

@@ -3,7 +3,7 @@ import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import { localMs } from '../../domain/base/time';
 import { isIntended, isProblem, type TriageRequest } from '../../domain/cluster/diagnosis/incident';
 import { DiagnosisModule } from '../../engine/modules/diagnosis/module';
-import { renderMetrics } from '../../service/metrics';
+import { metricsOf, renderMetrics } from '../../service/metrics';
 import { Announcer } from '../../service/webhook/announcer';
 import { Reports } from '../../service/webhook/reports';
 import { served } from '../levels/served';
@@ -53,7 +53,9 @@ it('keeps intended semaphores quiet over a restart, and announces one more', { t
   }
   await expect.poll(() => [announced(), incidents().find(isIntended)?.triage?.by], long).toEqual([[], 'ada']);
   expect([diagnosis().problems?.count, service.model().summary.mark]).toEqual([0, 'ok']);
-  const metrics = renderMetrics([{ context: null, view: view(), webhook: null, now: service.model().now }]);
+  const metrics = renderMetrics([
+    { context: null, metrics: metricsOf({ view: view(), webhook: null, now: service.model().now }) },
+  ]);
   expect(metrics).not.toContain('streamFull');
 
   await fill('NEW');

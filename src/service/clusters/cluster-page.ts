@@ -1,4 +1,3 @@
-import type { WebSocket } from 'ws';
 import { limitsOf } from '../../contract/limits';
 import type { DownloadSource } from '../../domain/account/queries/querying-page';
 import type { Person } from '../../domain/session/access/roles';
@@ -14,10 +13,8 @@ import { PageFiles } from '../files/page-files';
 import { concealFrom } from '../guard/conceal';
 import { PageGuard } from '../guard/page-guard';
 import { readPageMessage, type PageMessage } from '../guard/page-message';
-import type { ServedCluster } from '../served-cluster';
-
-/** While more than this waits to be sent (bytes), messages that are repeated every second are left out. */
-const maxBacklog = 64 * 1024;
+import type { PageLine } from '../http/page-line';
+import type { OpenCluster } from './open-cluster';
 
 const rowCodec = new Codec();
 /** A row keeps its identity until it changes, so it is encoded once for all pages. */
@@ -25,30 +22,27 @@ let encodedRows = new WeakMap<object, unknown>();
 // By then every page has had the row, and the rows of 10,000 streams would hold on to 18 MiB.
 setInterval(() => (encodedRows = new WeakMap()), 10_000).unref();
 
-/** Closes a page's socket. Its requests and jobs stop at once, whether or not the page ever confirms. */
-export type ClosePage = (code: number, reason: string) => void;
-
-/** Serves an admitted page over its socket, as far as its person's role allows. */
-export function servePageSocket(
-  socket: WebSocket,
+/** Serves an admitted page, as far as its person's role allows. `null`: it gets nothing more. */
+export function greetPage(
+  line: PageLine,
   pageBuild: string | null,
-  cluster: ServedCluster,
+  cluster: OpenCluster,
   person: Person,
-): ClosePage {
+): ClusterPage | null {
   const { id, label } = cluster;
   const { build, entry } = cluster.holder.engine;
   const tenant = person.account === undefined ? undefined : tenantOf(cluster.holder, person.account);
   if (tenant === null) {
-    socket.close(1013, 'too many accounts have pages open');
-    return socket.close.bind(socket);
+    line.close(1013, 'too many accounts have pages open');
+    return null;
   }
   // As JSON, so that a page of any build can read it and offer a reload.
   const hello: FromEngine = { type: 'hello', protocol: protocolVersion, build, entry, person, cluster: { id, label } };
-  socket.send(JSON.stringify(hello));
-  return pageBuild === build ? new SocketPage(socket, cluster, person, tenant).close : socket.close.bind(socket);
+  line.send(JSON.stringify(hello), false);
+  return pageBuild === build ? new ClusterPage(line, cluster, person, tenant) : null;
 }
 
-class SocketPage {
+export class ClusterPage {
   readonly #closed = new AbortController();
   readonly #guard: PageGuard;
   readonly #files: PageFiles;
@@ -56,8 +50,8 @@ class SocketPage {
   readonly #page: ServedPage;
 
   constructor(
-    private readonly socket: WebSocket,
-    { holder, tenantGuard, files: { awaited, downloads } }: ServedCluster,
+    private readonly line: PageLine,
+    { holder, tenantGuard, files: { awaited, downloads } }: OpenCluster,
     private readonly person: Person,
     tenant: Tenant | undefined,
   ) {
@@ -82,25 +76,25 @@ class SocketPage {
     const all = sessionDispatch(holder, { closed: this.#closed.signal, service });
     const ops = tenant ? tenantGuard.narrow(tenant.account, all) : all;
     this.#page = servePage(tenant ?? holder, ops, (message) => this.#fromEngine(message));
-    socket.on('close', () => this.#stop());
-    socket.on('message', (data) => {
-      if (socket.readyState !== socket.OPEN) return;
-      const message = readPageMessage(this.#codec, data, limitsOf(person).messageValues);
-      if (message === null) this.close(1007, 'not a message of this build');
-      else this.#fromPage(message);
-    });
   }
 
-  readonly close: ClosePage = (code, reason) => {
-    this.socket.close(code, reason);
-    this.#stop();
-  };
+  receive(data: unknown): void {
+    if (this.#closed.signal.aborted) return;
+    const message = readPageMessage(this.#codec, data, limitsOf(this.person).messageValues);
+    if (message === null) this.#close(1007, 'not a message of this build');
+    else this.#fromPage(message);
+  }
 
-  #stop(): void {
+  stop(): void {
     if (this.#closed.signal.aborted) return;
     this.#page.close();
     this.#closed.abort();
     this.#files.close();
+  }
+
+  #close(code: number, reason: string): void {
+    this.line.close(code, reason);
+    this.stop();
   }
 
   #fromPage(message: PageMessage): void {
@@ -111,7 +105,7 @@ class SocketPage {
     const verdict = this.#guard.check(message);
     if (verdict.kind === 'pass') this.#page.receive(verdict.message);
     else if (verdict.kind === 'refuse') this.#send(verdict.response);
-    else this.close(1008, verdict.reason);
+    else this.#close(1008, verdict.reason);
   }
 
   #fromEngine(message: FromEngine): void {
@@ -121,12 +115,7 @@ class SocketPage {
   }
 
   #send(message: FromEngine | FileMessage): void {
-    const { socket } = this;
-    const isRepeated = message.type === 'beat' || message.type === 'status';
-    if (socket.readyState !== socket.OPEN || (isRepeated && socket.bufferedAmount > maxBacklog)) return;
-    // A page that asks and never reads would fill the service's memory.
-    if (socket.bufferedAmount > limitsOf(this.person).unreadBytes) socket.terminate();
-    else socket.send(this.#codec.encode(message));
+    this.line.send(this.#codec.encode(message), message.type === 'beat' || message.type === 'status');
   }
 }
 

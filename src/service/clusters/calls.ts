@@ -1,0 +1,57 @@
+/**
+ * All that passes between the service, which has the port and the people, and one of its clusters. It is plain data on a
+ * message port, so that the cluster can have a thread of its own.
+ */
+import type { MessagePort, Worker } from 'node:worker_threads';
+import { createBirpc, type BirpcReturn } from 'birpc';
+import type { AuditedWallChange } from '../../contract/features/routes';
+import type { Person } from '../../domain/session/access/roles';
+import type { WebhookStatus } from '../../domain/session/installation/webhook-status';
+import type { Result } from '../../lib/result';
+import type { StartFailure } from '../failure';
+import type { FileCalls } from '../files/file-calls';
+import type { Metric } from '../metrics';
+import type { LockedFolder } from '../state/state-folder';
+import type { Terminal } from '../terminal';
+import type { ListedState } from './cluster-list';
+
+export interface ClusterCalls extends FileCalls {
+  /** Resolves after the first attempt to sign in. `url` is where the service listens. */
+  readonly start: (url: string) => Promise<Result<null, StartFailure>>;
+  /** Saves the state, whether started or not. */
+  readonly stop: () => Promise<void>;
+  readonly openPage: (page: number, person: Person, build: string | null) => void;
+  readonly fromPage: (page: number, data: unknown) => void;
+  readonly endPage: (page: number) => void;
+  readonly metrics: () => readonly Metric[];
+  readonly webhookStatus: () => WebhookStatus | null;
+  readonly testWebhook: (person: Person) => Promise<void>;
+  readonly auditWall: (person: Person, change: AuditedWallChange) => void;
+}
+
+export interface ServiceCalls extends Terminal {
+  /** `isRepeated`: it comes again in a second, so a slow page can do without it. */
+  readonly toPage: (page: number, data: string | Uint8Array, isRepeated: boolean) => void;
+  readonly closePage: (page: number, code: number, reason: string) => void;
+  /** The service lists its clusters from these reports, and so never waits for a busy one. */
+  readonly report: (state: ListedState) => void;
+  readonly requireLock: LockedFolder['requireLock'];
+  readonly diskFault: LockedFolder['fault'];
+  readonly noteDiskFault: LockedFolder['noteFault'];
+}
+
+/** The calls as the other side makes them: each returns a promise. */
+export type Remote<Calls extends object> = Pick<BirpcReturn<Calls>, keyof Calls>;
+
+/** Calls arrive in order. Those from the other side wait for `own`. */
+export function linkOver<Other extends object>(port: MessagePort | Worker, own: () => object): Remote<Other> {
+  return createBirpc<Other>(
+    {},
+    {
+      post: (message) => port.postMessage(message),
+      on: (receive) => void port.on('message', receive),
+      resolver: async (name) => ((await Promise.resolve(own())) as Record<string, () => unknown>)[name],
+      timeout: -1,
+    },
+  );
+}

@@ -1,0 +1,64 @@
+import type { MessagePort } from 'node:worker_threads';
+import type { DurationMs } from '../../domain/base/time';
+import { systemClock } from '../../engine/system-clock';
+import { invariant } from '../../lib/invariant';
+import type { ServiceFlags } from '../command-line';
+import { StateDisk } from '../state/state-disk';
+import type { Terminal } from '../terminal';
+import { readWebhookSetup } from '../webhook/setup';
+import { openCluster } from './open-cluster';
+import { readClusters, type ClusterSetup } from './read-clusters';
+import { serveCalls } from './serve-calls';
+
+/** How soon a cluster's pages say that the service cannot write its own files (ms). */
+const diskCheck: DurationMs = 1000;
+
+/** What a cluster's thread is started with. */
+export interface ThreadSetup extends Pick<ClusterSetup, 'id' | 'label' | 'settings'> {
+  readonly flags: ServiceFlags;
+  readonly build: string;
+  /** Locked by the service. */
+  readonly stateFolder: string;
+}
+
+/** All that such a thread does. If it cannot open its cluster, it ends with the error. */
+export function runClusterThread(port: MessagePort, setup: ThreadSetup): void {
+  const { label, build, stateFolder: path } = setup;
+  serveCalls(port, async (service) => {
+    const terminal: Terminal = {
+      say: (text) => void service.say(text),
+      warn: (text) => void service.warn(text),
+      explain: (failure) => void service.explain(failure),
+    };
+    const disk = new StateDisk({
+      folder: path,
+      clock: systemClock(),
+      lock: service.requireLock,
+      // The service says it, once for the folder.
+      warn: () => undefined,
+      onFault: (cause) => void service.noteDiskFault(cause),
+    });
+    let shared: string | null = null;
+    setInterval(() => void service.diskFault().then((cause) => (shared = cause)), diskCheck);
+    const state = { path, fault: () => disk.fault ?? shared };
+    const { cluster: own, webhook } = readAgain(setup);
+    const cluster = await openCluster(own, { state, label, build, webhook, terminal });
+    process.on('uncaughtException', cluster.holder.fault);
+    process.on('unhandledRejection', cluster.holder.fault);
+    return { ...cluster, stop: () => cluster.stop().then(() => disk.close()) };
+  });
+}
+
+/** These read their files at each use, so they cannot be handed over. The service has already checked them. */
+function readAgain({ flags, id, label, settings }: ThreadSetup) {
+  // It may be a pipe.
+  const { config: _, ...others } = flags;
+  const quiet = () => undefined;
+  const clusters = readClusters(others, process.env, { say: quiet, warn: quiet, explain: quiet });
+  if (!clusters.ok) throw new Error(clusters.error.problem);
+  const webhook = readWebhookSetup(flags, process.env);
+  if (!webhook.ok) throw new Error(webhook.error.problem);
+  const cluster = clusters.value.find((one) => one.label === label);
+  invariant(cluster !== undefined, 'the same options name the same clusters');
+  return { cluster: { ...cluster, id, settings }, webhook: webhook.value };
+}

@@ -1,0 +1,45 @@
+import { MessageChannel, Worker, type MessagePort } from 'node:worker_threads';
+import { describe } from '../../engine/session/fault';
+import type { StartFailure } from '../failure';
+import type { ServiceSetup } from '../read-setup';
+import { errorCode } from '../state/files';
+import type { ThreadSetup } from './cluster-thread';
+import { openCluster, type ClusterDeps } from './open-cluster';
+import type { ClusterSetup } from './read-clusters';
+import { serveCalls } from './serve-calls';
+
+export interface ClusterRun {
+  readonly port: MessagePort | Worker;
+  /** Resolves if it ends by itself. */
+  readonly broken: Promise<StartFailure>;
+  readonly end: () => unknown;
+}
+
+/** Each of several clusters gets a thread, so that none waits for another. A single one is spared the memory for that. */
+export function runCluster(
+  { build, script, flags, webhook }: ServiceSetup,
+  cluster: ClusterSetup,
+  deps: Pick<ClusterDeps, 'state' | 'label' | 'terminal'>,
+): ClusterRun {
+  if (deps.label === null || script === undefined) {
+    const { port1, port2 } = new MessageChannel();
+    serveCalls(port2, () => openCluster(cluster, { ...deps, build, webhook }));
+    return { port: port1, broken: new Promise(() => undefined), end: () => port1.close() };
+  }
+  const { id, label, settings } = cluster;
+  const workerData: ThreadSetup = { id, label, settings, flags, build, stateFolder: deps.state.path };
+  const thread = new Worker(script, { workerData, name: id });
+  const broken = new Promise<StartFailure>((resolve) => {
+    thread.on('error', (error) => resolve(explain(label, error)));
+  });
+  return { port: thread, broken, end: () => thread.terminate() };
+}
+
+function explain(label: string, error: unknown): StartFailure {
+  return errorCode(error) === 'ERR_WORKER_OUT_OF_MEMORY'
+    ? {
+        problem: `The cluster "${label}" needs more memory than Node allows, so Conclave stops.`,
+        next: 'Start it again with NODE_OPTIONS=--max-old-space-size=4096, or more.',
+      }
+    : { problem: `The cluster "${label}" cannot be served, so Conclave stops.`, next: describe(error) };
+}

@@ -1,0 +1,54 @@
+import type { MessagePort } from 'node:worker_threads';
+import type { DurationMs } from '../../domain/base/time';
+import { auditRoute } from '../audit-route';
+import { fileCalls } from '../files/file-calls';
+import type { PageLine } from '../http/page-line';
+import { metricsOf } from '../metrics';
+import { linkOver, type ClusterCalls, type Remote, type ServiceCalls } from './calls';
+import { listedState } from './cluster-list';
+import { greetPage, type ClusterPage } from './cluster-page';
+import type { OpenCluster } from './open-cluster';
+
+/** How often a cluster tells the service its state (ms). */
+const reportEvery: DurationMs = 500;
+
+/** The cluster's end of its link with the service. */
+export function serveCalls(port: MessagePort, open: (service: Remote<ServiceCalls>) => Promise<OpenCluster>): void {
+  const service = linkOver<ServiceCalls>(port, () => calls);
+  const calls: Promise<ClusterCalls> = open(service).then((cluster) => callsOf(cluster, service));
+}
+
+function callsOf(cluster: OpenCluster, service: Remote<ServiceCalls>): ClusterCalls {
+  const { holder, webhook } = cluster;
+  const pages = new Map<number, ClusterPage | null>();
+  const report = () => void service.report.asEvent(listedState(holder));
+  const reporting = setInterval(report, reportEvery);
+  return {
+    ...fileCalls(cluster.files),
+    start: (url) => cluster.start(url).finally(report),
+    stop() {
+      clearInterval(reporting);
+      return cluster.stop();
+    },
+    openPage(page, person, build) {
+      const line: PageLine = {
+        send: (data, isRepeated) => void service.toPage.asEvent(page, data, isRepeated),
+        close: (code, reason) => void service.closePage.asEvent(page, code, reason),
+      };
+      pages.set(page, greetPage(line, build, cluster, person));
+    },
+    fromPage: (page, data) => pages.get(page)?.receive(data),
+    endPage(page) {
+      pages.get(page)?.stop();
+      pages.delete(page);
+    },
+    metrics: () => metricsOf(cluster.metrics()),
+    webhookStatus: () => webhook?.status ?? null,
+    async testWebhook(person) {
+      if (webhook === null) return;
+      auditRoute(holder, person, 'testWebhook', null);
+      await webhook.test(person.name);
+    },
+    auditWall: (person, change) => auditRoute(holder, person, 'manageWalls', change),
+  };
+}

@@ -1,0 +1,35 @@
+import type { AwaitedRanges } from './awaited-ranges';
+import type { Downloads, KeptDownload } from './downloads';
+
+/** The files that travel between the service and its pages. */
+export interface ServiceFiles {
+  readonly awaited: AwaitedRanges;
+  readonly downloads: Downloads;
+}
+
+/** What the service asks a cluster when a browser sends or fetches a file. `person` is a `holderKey`. */
+export interface FileCalls {
+  /** `null`: no bytes are awaited at this address. */
+  readonly awaitedLength: (address: string) => number | null;
+  readonly settleRange: (address: string, bytes: Uint8Array | null) => void;
+  readonly download: (address: string, person: string) => Pick<KeptDownload, 'path' | 'head' | 'size'> | null;
+  readonly noteDownload: (address: string, person: string, stage: 'fetched' | 'saved') => void;
+}
+
+export function fileCalls({ awaited, downloads }: ServiceFiles): FileCalls {
+  return {
+    awaitedLength: (address) => awaited.at(address)?.length ?? null,
+    settleRange: (address, bytes) => awaited.at(address)?.settle(bytes),
+    download(address, person) {
+      const kept = downloads.at(address, person);
+      return kept ? { path: kept.path, head: kept.head, size: kept.size } : null;
+    },
+    noteDownload(address, person, stage) {
+      const kept = downloads.at(address, person);
+      if (kept === undefined) return;
+      kept.onFetch?.();
+      kept.onFetch = null;
+      kept.isSaved ||= stage === 'saved';
+    },
+  };
+}

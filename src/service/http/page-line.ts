@@ -1,0 +1,46 @@
+import type { WebSocket } from 'ws';
+import { limitsOf } from '../../contract/limits';
+import type { Person } from '../../domain/session/access/roles';
+
+/** While more than this waits to be sent (bytes), messages that are repeated every second are left out. */
+const maxBacklog = 64 * 1024;
+
+/** What a cluster can do with a page's socket. */
+export interface PageLine {
+  readonly send: (data: string | Uint8Array, isRepeated: boolean) => void;
+  readonly close: (code: number, reason: string) => void;
+}
+
+interface Listener {
+  /** Resolves once the cluster has taken the message. */
+  readonly receive: (data: unknown) => Promise<void>;
+  /** May be called more than once. */
+  readonly end: () => void;
+}
+
+/** Neither a page that does not read nor one that writes faster than its cluster reads can fill the service's memory. */
+export function lineOver(socket: WebSocket, person: Person, { receive, end }: Listener): PageLine {
+  let untaken = 0;
+  socket.on('close', end);
+  socket.on('message', (data) => {
+    if (socket.readyState !== socket.OPEN) return;
+    untaken += 1;
+    socket.pause();
+    // A message port would copy all of the memory that a Buffer shares with others.
+    void receive(data instanceof Uint8Array ? new Uint8Array(data) : data).then(() => {
+      untaken -= 1;
+      if (untaken === 0) socket.resume();
+    });
+  });
+  return {
+    send(data, isRepeated) {
+      if (socket.readyState !== socket.OPEN || (isRepeated && socket.bufferedAmount > maxBacklog)) return;
+      if (socket.bufferedAmount > limitsOf(person).unreadBytes) socket.terminate();
+      else socket.send(data);
+    },
+    close(code, reason) {
+      socket.close(code, reason);
+      end();
+    },
+  };
+}
