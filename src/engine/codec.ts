@@ -70,13 +70,14 @@ export class Codec {
     return this.files.fileAt({ file, start, end });
   }
 
+  /** Copies only what holds something to replace. */
   #prepare(value: unknown): unknown {
     if (typeof value === 'bigint') return new ExtData(extension.bigint, this.encode(String(value)));
     if (typeof value === 'string' && value.startsWith(byteOrderMark))
       return new ExtData(extension.text, new TextEncoder().encode(value));
     if (typeof value !== 'object' || value === null) return value;
-    if (Array.isArray(value)) return value.map((item) => this.#prepare(item));
-    if (isPlain(value)) return this.#prepareFields(Object.entries(value));
+    if (Array.isArray(value)) return this.#prepareItems(value);
+    if (isPlain(value)) return this.#prepareFields(value);
     if (value instanceof Uint8Array || value instanceof ExtData) return value;
     if (value instanceof Float64Array)
       return new ExtData(extension.floats, new Uint8Array(value.buffer, value.byteOffset, value.byteLength));
@@ -87,19 +88,31 @@ export class Codec {
     throw new TypeError(`cannot encode ${value.constructor.name}`);
   }
 
-  #prepareFields(entries: readonly (readonly [string, unknown])[]): unknown {
-    const fields: Record<string, unknown> = {};
-    for (const [key, value] of entries) {
+  #prepareItems(items: readonly unknown[]): unknown {
+    let copy: unknown[] | undefined;
+    items.forEach((item, index) => {
+      const prepared = this.#prepare(item);
+      if (prepared !== item) (copy ??= [...items])[index] = prepared;
+    });
+    return copy ?? items;
+  }
+
+  #prepareFields(fields: Readonly<Record<string, unknown>>): unknown {
+    let copy: Record<string, unknown> | undefined;
+    for (const key in fields) {
       // Metadata and headers can have any key, but the library rejects `__proto__`.
-      if (key === '__proto__' || key.startsWith(byteOrderMark))
-        return new ExtData(extension.entries, this.encode(entries.filter(([, field]) => field !== undefined)));
-      fields[key] = this.#prepare(value);
+      if (key === '__proto__' || key.startsWith(byteOrderMark)) {
+        const entries = Object.entries(fields).filter(([, field]) => field !== undefined);
+        return new ExtData(extension.entries, this.encode(entries));
+      }
+      const prepared = this.#prepare(fields[key]);
+      if (prepared !== fields[key]) (copy ??= { ...fields })[key] = prepared;
     }
-    return fields;
+    return copy ?? fields;
   }
 }
 
-function isPlain(value: object): boolean {
+function isPlain(value: object): value is Readonly<Record<string, unknown>> {
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === Object.prototype || prototype === null;
 }

@@ -1,4 +1,7 @@
-import { setFlagsFromString } from 'node:v8';
+import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
+
+/** Gaps between objects are closed while they take more than this share of the heap, and more than these bytes. */
+const maxGaps = { share: 0.08, bytes: 8 * 1024 * 1024 };
 
 /**
  * On a machine with plenty of memory, V8 lets garbage grow to three times the live heap before it collects, and its young
@@ -7,4 +10,18 @@ import { setFlagsFromString } from 'node:v8';
 export function keepHeapSmall(): void {
   setFlagsFromString('--heap-growing-percent=10');
   setFlagsFromString('--semi-space-growth-factor=1');
+  closeGaps();
+}
+
+/** V8 moves objects together only if it optimises for size, which costs a tenth more CPU. The flag is for all threads. */
+function closeGaps(): void {
+  let hadGaps = false;
+  setInterval(() => {
+    const hasGaps = getHeapSpaceStatistics().some(
+      ({ space_name: name, space_size: size, space_used_size: used }) =>
+        name === 'old_space' && size - used > Math.max(maxGaps.bytes, maxGaps.share * size),
+    );
+    if (hasGaps || hadGaps) setFlagsFromString(hasGaps ? '--optimize-for-size' : '--no-optimize-for-size');
+    hadGaps = hasGaps;
+  }, 1000).unref();
 }

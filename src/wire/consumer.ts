@@ -1,3 +1,4 @@
+import { keepIdentity } from '../domain/base/equality';
 import { consumerName } from '../domain/base/ids';
 import type { ConsumerPosition, ReportedConsumer, ReportedConsumerConfig } from '../domain/replies/jsz';
 import {
@@ -15,7 +16,6 @@ import {
   text,
   textOrNull,
   timeOrNull,
-  type ReplyFields,
 } from './decode';
 import { groupFacts } from './raft';
 
@@ -58,14 +58,14 @@ const knownNames = new Set([
   ...['filter_subjects', 'num_replicas', 'mem_storage', 'max_ack_pending', 'ack_wait', 'max_deliver'],
 ]);
 
-let lastOther: ReplyFields = {};
+/** Consumers that follow each other are often configured alike, and then share one object. */
+let lastConfig: ReportedConsumerConfig | undefined;
 
 /** Servers omit this unless the request sets `config`. `filter_subjects` is 2.10+. */
 export function consumerConfig(value: unknown): ReportedConsumerConfig {
   const config = fields(value);
   const single = optional(config, 'filter_subject', textOrNull, null);
-  lastOther = otherThan((name) => knownNames.has(name), config, lastOther);
-  return {
+  lastConfig = keepIdentity(lastConfig, {
     durable: optional(config, 'durable_name', textOrNull, null) !== null,
     description: optional(config, 'description', text, ''),
     deliverSubject: optional(config, 'deliver_subject', textOrNull, null),
@@ -77,6 +77,7 @@ export function consumerConfig(value: unknown): ReportedConsumerConfig {
     maxAckPending: optional(config, 'max_ack_pending', limit, 'unlimited'),
     ackWait: optional(config, 'ack_wait', nanoseconds, null),
     maxDeliver: optional(config, 'max_deliver', limit, 'unlimited'),
-    other: lastOther,
-  };
+    other: otherThan((name) => knownNames.has(name), config, lastConfig?.other ?? {}),
+  });
+  return lastConfig;
 }

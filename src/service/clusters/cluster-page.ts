@@ -17,9 +17,13 @@ import type { PageLine } from '../http/page-line';
 import type { OpenCluster } from './open-cluster';
 
 const rowCodec = new Codec();
-/** A row keeps its identity until it changes, so it is encoded once for all pages. */
+/**
+ * A row keeps its identity until it changes, so its bytes serve all pages. They are kept only from the third page on,
+ * before which a number counts the pages: the rows of 10,000 streams take 18 MiB.
+ */
 let encodedRows = new WeakMap<object, unknown>();
-// By then every page has had the row, and the rows of 10,000 streams would hold on to 18 MiB.
+const sharedFrom = 3;
+// By then every page has had the row.
 setInterval(() => (encodedRows = new WeakMap()), 10_000).unref();
 
 /** Serves an admitted page, as far as its person's role allows. `null`: it gets nothing more. */
@@ -126,7 +130,9 @@ function withEncodedRows(message: FromEngine): FromEngine {
 
 function encodedRow(row: unknown): unknown {
   if (typeof row !== 'object' || row === null) return row;
-  const encoded = encodedRows.get(row) ?? rowCodec.preencode(row);
-  encodedRows.set(row, encoded);
-  return encoded;
+  const known = encodedRows.get(row) ?? 0;
+  if (typeof known !== 'number') return known;
+  const encoded = known + 1 < sharedFrom ? null : rowCodec.preencode(row);
+  encodedRows.set(row, encoded ?? known + 1);
+  return encoded ?? row;
 }

@@ -3,6 +3,7 @@ import type { DurationMs } from '../../domain/base/time';
 import { systemClock } from '../../engine/system-clock';
 import { invariant } from '../../lib/invariant';
 import type { ServiceFlags } from '../command-line';
+import { keepHeapSmall } from '../memory';
 import { StateDisk } from '../state/state-disk';
 import type { Terminal } from '../terminal';
 import { readWebhookSetup } from '../webhook/setup';
@@ -24,6 +25,7 @@ export interface ThreadSetup extends Pick<ClusterSetup, 'id' | 'label' | 'settin
 /** All that such a thread does. If it cannot open its cluster, it ends with the error. */
 export function runClusterThread(port: MessagePort, setup: ThreadSetup): void {
   const { label, build, stateFolder: path } = setup;
+  keepHeapSmall();
   serveCalls(port, async (service) => {
     const terminal: Terminal = {
       say: (text) => void service.say(text),

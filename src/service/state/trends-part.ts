@@ -1,13 +1,15 @@
-import { deflateRawSync, inflateRawSync } from 'node:zlib';
+import { constants, deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as v from 'valibot';
 import type { LocalMs } from '../../domain/base/time';
 import { maxTrendBytes, type TrendHistory } from '../../domain/cluster/trends/history';
+import type { Frame } from '../../domain/cluster/trends/table';
 import { trendKinds, trendMetrics, trendRanges } from '../../domain/cluster/trends/trend';
 import { mebibyte, saved } from './history-format';
 
 const { count } = saved;
 const time = v.pipe(saved.time, v.transform(Number));
 const floatBytes = Float32Array.BYTES_PER_ELEMENT;
+const minPieceValues = 32 * 1024;
 
 const savedTable = v.object({
   kind: v.picklist(trendKinds),
@@ -31,14 +33,13 @@ export function* savedTrends({ tables }: TrendHistory): Generator<SavedTable> {
   for (const kind of trendKinds)
     for (const range of trendRanges.toReversed()) {
       const { ids, frames } = tables[kind][range].saved;
-      const bytes = Buffer.concat(frames.map(({ values }) => new Uint8Array(values.buffer)));
       yield {
         kind,
         range,
         metrics: trendMetrics[kind].join(),
         ids: [...ids],
         frames: frames.map(({ values, ...frame }) => ({ ...frame, size: values.length })),
-        values: deflateRawSync(bytes, { level: 1 }).toString('base64'),
+        values: deflated(frames),
       };
     }
 }
@@ -52,6 +53,23 @@ export function restoreTrends({ tables }: TrendHistory, items: readonly SavedTab
     const filled = frames.map(({ size, ...frame }) => ({ ...frame, values: floats.subarray(end, (end += size)) }));
     tables[kind][range].restore({ ids, frames: filled }, now);
   }
+}
+
+/** In pieces that join to one stream, because a copy of all values would double their memory. */
+function deflated(frames: readonly Frame[]): string {
+  const size = frames.reduce((largest, { values }) => Math.max(largest, values.length), minPieceValues);
+  const piece = new Float32Array(size);
+  const packed: Buffer[] = [];
+  let length = 0;
+  for (const { values } of frames) {
+    if (length + values.length > size) {
+      packed.push(deflateRawSync(piece.subarray(0, length), { level: 1, finishFlush: constants.Z_SYNC_FLUSH }));
+      length = 0;
+    }
+    piece.set(values, length);
+    length += values.length;
+  }
+  return Buffer.concat([...packed, deflateRawSync(piece.subarray(0, length), { level: 1 })]).toString('base64');
 }
 
 function inflated(text: string): Float32Array | null {

@@ -81,5 +81,5 @@ function voteOf(
 }
 
 function namesOf(replicas: readonly ReplicaModel[]): readonly ServerName[] {
-  return replicas.flatMap(({ server }) => (server === null ? [] : [server])).sort();
+  return replicas.flatMap(({ server }) => (server === null ? [] : [server])).toSorted();
 }

@@ -1,4 +1,4 @@
-import { keepMapIdentity } from '../../../domain/base/equality';
+import { keepIdentity, sameItems } from '../../../domain/base/equality';
 import type { ConsumerKey, StreamKey } from '../../../domain/base/ids';
 import type { BalanceBook } from '../../../domain/cluster/balance/book';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
@@ -68,8 +68,10 @@ export class TrendView {
   /** The trend of each row in the list of a kind. */
   rows(model: ClusterModel, { kind, range }: TrendQuery): ReadonlyMap<string, RowTrend> {
     return this.#rows.get(`${kind} ${range}`, [this.history.version], (known) => {
-      const ids = [...idsOf(model, kind)];
-      return keepMapIdentity(known, new Map(ids.map((id) => [id, rowTrendOf(this.history, kind, id, range)])));
+      const rows = new Map<string, RowTrend>();
+      for (const id of idsOf(model, kind))
+        rows.set(id, keepIdentity(known?.get(id), rowTrendOf(this.history, kind, id, range)));
+      return known && sameItems([...known.values()], [...rows.values()]) ? known : rows;
     });
   }
 

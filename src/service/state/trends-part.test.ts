@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest';
+import { localMs } from '../../domain/base/time';
+import { TrendHistory } from '../../domain/cluster/trends/history';
+import { restoreTrends, savedTrends } from './trends-part';
+
+it.each([3, 4000, 20_000])('restores every value of %i streams', (streams) => {
+  const [saved, restored] = [new TrendHistory(), new TrendHistory()];
+  const table = saved.tables.stream.minutes;
+  for (let frame = 0; frame < 6; frame += 1) {
+    table.begin(frame * 5000, 5000, streams);
+    for (let index = 0; index < streams; index += 1) table.put(String(index), [frame, index]);
+  }
+  restoreTrends(restored, [...savedTrends(saved)], localMs(30_000));
+  const valuesOf = ({ tables }: TrendHistory) => tables.stream.minutes.saved.frames.map(({ values }) => values.join());
+  expect(valuesOf(restored)).toEqual(valuesOf(saved));
+});
