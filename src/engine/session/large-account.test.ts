@@ -121,6 +121,11 @@ describe('in an account with many consumers', () => {
     await advance(20_000);
     expect(rows()).toHaveLength(20);
     expect(transport.requests.filter(({ body }) => body.includes('"consumer"'))).toEqual([]);
+    const incidents = watch('incidents');
+    await advance(60_000);
+    expect(
+      incidents()?.flatMap(({ findings }) => findings.filter(({ code }) => code === 'consumersUnread')),
+    ).toMatchObject([{ values: { consumers: 60_020 } }]);
   });
 });
 

@@ -48,6 +48,15 @@ export default {
       'Open Servers and check their CPU and response time.\nIf Conclave’s user is not in the system account, check that these requests are imported, and exported with response_type: stream.\nCheck the bandwidth between Conclave and the cluster.',
     avoid: 'Do not restart a server for this alone.',
   },
+  consumersUnread: {
+    title: 'Conclave does not monitor all consumers',
+    evidence:
+      'The response with all consumers is too large for these accounts: {{accounts}}. Not monitored: at least {{consumers}}.',
+    risk: 'If one of these consumers stalls or loses its leader, there is no finding and no alert.',
+    steps:
+      'If the servers’ max_pending is below its default of 64 MiB, raise it.\nOtherwise, spread the consumers over more servers or accounts, or delete those that are no longer used.',
+    avoid: 'Do not conclude from the lack of findings that these consumers are healthy.',
+  },
   portsUnread: {
     title: 'Conclave does not read every monitoring port',
     evidence: 'In the cluster, but not read: {{servers}}.',

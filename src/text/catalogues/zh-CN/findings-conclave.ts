@@ -47,6 +47,14 @@ export default {
       '请打开“服务器”，检查它们的 CPU 和响应时间。\n如果 Conclave 的用户不在系统账户中，请确认这些请求已导入，且导出时设置了 response_type: stream。\n请检查 Conclave 与集群之间的带宽。',
     avoid: '不要仅因此重启服务器。',
   },
+  consumersUnread: {
+    title: 'Conclave 未监控全部消费者',
+    evidence: '以下账户包含全部消费者的响应过大：{{accounts}}。至少有 {{consumers}} 个未被监控。',
+    risk: '如果其中某个消费者停滞或失去领导者，不会有任何提示或告警。',
+    steps:
+      '如果服务器的 max_pending 低于默认值 64 MiB，请调高它。\n否则，请把消费者分散到更多服务器或账户，或删除不再使用的消费者。',
+    avoid: '不要因为没有提示就认为这些消费者是健康的。',
+  },
   portsUnread: {
     title: 'Conclave 未读取全部监控端口',
     evidence: '在集群中但未被读取：{{servers}}。',

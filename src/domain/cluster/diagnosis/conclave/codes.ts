@@ -4,6 +4,7 @@ export const conclaveCodes = [
   'accessLost',
   'apiUnavailable',
   'conclaveJwtExpiring',
+  'consumersUnread',
   'pollsFailing',
   'portsUnread',
   'repliesUnreadable',

@@ -86,3 +86,13 @@ export const portsUnread: FindingRule = ({ model }) => {
   const code = 'portsUnread';
   return bad({ id: code, code, severity: 'P3', subjects: [clusterSubject(model)], values: { servers } });
 };
+
+/** No rule sees the consumers that the polls leave out, so whoever relies on alerts has to be told. */
+export const consumersUnread: FindingRule = ({ model }) => {
+  const consumers = model.summary.omittedConsumers;
+  if (consumers === undefined) return [];
+  const omitted = [...model.streams.values()].filter((stream) => stream.consumers?.isOmitted);
+  const accounts = [...new Set(omitted.map(({ accountName }) => accountName))];
+  const code = 'consumersUnread';
+  return bad({ id: code, code, severity: 'P3', subjects: [clusterSubject(model)], values: { consumers, accounts } });
+};

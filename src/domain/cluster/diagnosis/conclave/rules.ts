@@ -1,7 +1,7 @@
 import { evenDisconnected, everyPoll, needing, slowly, type ScheduledRule } from '../finding-rule';
 import { apiUnavailable } from './api-unavailable';
 import { clusterUnreachable } from './cluster-unreachable';
-import { pollsFailing, portsUnread, repliesUnreadable } from './own-polls';
+import { consumersUnread, pollsFailing, portsUnread, repliesUnreadable } from './own-polls';
 import { accessLost, ownJwtExpiry, requestsDenied } from './own-user';
 import { ruleFailed } from './rule-failed';
 import { stateUnwritable } from './state-unwritable';
@@ -13,6 +13,9 @@ export function conclaveRules(): readonly ScheduledRule[] {
     evenDisconnected(stateUnwritable),
     ...[accessLost, apiUnavailable].map(everyPoll),
     ...[ownJwtExpiry(), ruleFailed].map(slowly),
-    ...needing('monitoring', [pollsFailing, portsUnread, repliesUnreadable, requestsDenied].map(slowly)),
+    ...needing(
+      'monitoring',
+      [consumersUnread, pollsFailing, portsUnread, repliesUnreadable, requestsDenied].map(slowly),
+    ),
   ];
 }
