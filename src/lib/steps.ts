@@ -4,9 +4,16 @@ export type Steps<Value> = Generator<void, Value>;
 /** A few milliseconds of work, even with a collator. */
 export const itemsPerStep = 64;
 
+export function* eachInSteps<Item>(items: readonly Item[], visit: (item: Item) => unknown): Steps<void> {
+  for (let start = 0; start < items.length; start += itemsPerStep) {
+    if (start > 0) yield;
+    for (const item of items.slice(start, start + itemsPerStep)) visit(item);
+  }
+}
+
 export function* mapInSteps<Item, Value>(items: readonly Item[], convert: (item: Item) => Value): Steps<Value[]> {
   const values: Value[] = [];
-  for (const item of items) if (values.push(convert(item)) % itemsPerStep === 0) yield;
+  yield* eachInSteps(items, (item) => values.push(convert(item)));
   return values;
 }
 
@@ -17,7 +24,7 @@ export function* firstInSteps<Item>(
   order: (a: Item, b: Item) => number,
 ): Steps<readonly Item[]> {
   const first: Item[] = [];
-  yield* mapInSteps(items, (item) => {
+  yield* eachInSteps(items, (item) => {
     const place = first.findLastIndex((other) => order(other, item) <= 0) + 1;
     if (place === count) return;
     first.splice(place, 0, item);

@@ -1,4 +1,4 @@
-import type { Steps } from '../steps';
+import { eachInSteps, finish, type Steps } from '../steps';
 
 /** Stands for one or more characters that a label leaves out. */
 export const gap = '…';
@@ -24,17 +24,17 @@ export class Siblings {
     const waiting: Siblings[] = [this];
     for (const part of waiting) {
       if (part.names.length <= fewNames) continue;
-      part.#fork ??= forkOf(part.names);
+      part.#fork ??= yield* forkOf(part.names);
       for (const [next, branch] of part.#fork.branches) if (next !== '') waiting.push(branch);
       yield;
     }
-    this.#endings();
+    this.#byEnding ??= yield* grouped(this.names, endingOf);
   }
 
   /** Each place at which others part from this name, from left to right, with the siblings up to there. */
   differences(name: string): readonly { readonly at: number; readonly from: Siblings }[] {
     if (this.names.length === 0) return [];
-    const { stem, branches } = (this.#fork ??= forkOf(this.names));
+    const { stem, branches } = (this.#fork ??= finish(forkOf(this.names)));
     if (!name.startsWith(stem)) return [{ at: sharedStart(name, stem), from: this }];
     const next = name.charAt(stem.length);
     const own = branches.get(next);
@@ -60,11 +60,11 @@ export class Siblings {
   }
 
   #mayEndWith(tail: string): readonly string[] {
-    return tail.length < 2 ? this.names : (this.#endings().get(tail.slice(-2)) ?? []);
+    return tail.length < 2 ? this.names : (this.#endings().get(endingOf(tail)) ?? []);
   }
 
   #endings(): ReadonlyMap<string, readonly string[]> {
-    return (this.#byEnding ??= grouped(this.names, (name) => name.slice(-2)));
+    return (this.#byEnding ??= finish(grouped(this.names, endingOf)));
   }
 }
 
@@ -77,21 +77,27 @@ interface Fork {
   readonly branches: ReadonlyMap<string, Siblings>;
 }
 
-function forkOf(names: readonly string[]): Fork {
-  const stem = names.reduce((shared, name) =>
-    name.slice(0, shared.length) === shared ? shared : shared.slice(0, sharedStart(shared, name)),
-  );
-  const groups = grouped(names, (name) => name.charAt(stem.length));
+function* forkOf(names: readonly string[]): Steps<Fork> {
+  let stem = names[0] ?? '';
+  yield* eachInSteps(names, (name) => {
+    if (name.slice(0, stem.length) !== stem) stem = stem.slice(0, sharedStart(stem, name));
+  });
+  const groups = yield* grouped(names, (name) => name.charAt(stem.length));
   return { stem, branches: new Map([...groups].map(([next, group]) => [next, new Siblings(group)])) };
 }
 
-function grouped(names: readonly string[], keyOf: (name: string) => string): ReadonlyMap<string, readonly string[]> {
+const endingOf = (name: string) => name.slice(-2);
+
+function* grouped(
+  names: readonly string[],
+  keyOf: (name: string) => string,
+): Steps<ReadonlyMap<string, readonly string[]>> {
   const groups = new Map<string, string[]>();
-  for (const name of names) {
+  yield* eachInSteps(names, (name) => {
     const group = groups.get(keyOf(name));
     if (group === undefined) groups.set(keyOf(name), [name]);
     else group.push(name);
-  }
+  });
   return groups;
 }
 

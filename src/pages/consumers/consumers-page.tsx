@@ -1,7 +1,8 @@
-import { useMemo } from 'react';
+import { useCallback, useMemo } from 'react';
 import * as v from 'valibot';
 import { streamPlace } from '../../domain/base/ids';
 import { consumerStates, type ConsumerRow, type ConsumerState } from '../../domain/cluster/trends/consumer-row';
+import { eachInSteps } from '../../lib/steps';
 import { useCluster } from '../../state/cluster/use-rows';
 import { useConsumerList } from '../../state/cluster/use-trends';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
@@ -16,6 +17,7 @@ import { Select } from '../../ui/field';
 import { FilterField } from '../../ui/filter-field';
 import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
+import { useSteps } from '../../ui/use-steps';
 import { AccountFilter } from '../../widgets/account-filter';
 import { PartialChip } from '../../widgets/partial-chip';
 import { OmittedConsumers, PeriodChip } from '../../widgets/poll-coverage';
@@ -148,18 +150,26 @@ const inks: Readonly<Partial<Record<ConsumerState, string>>> = {
   underReplicated: 'text-warn-ink',
 };
 
+const maxCountedAtOnce = 10_000;
+
 /** `41 consumers · 1 stalled`. Each state links to its consumers. */
 function Counts({ rows }: { readonly rows: readonly ConsumerRow[] }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const counts = useMemo(() => {
-    const byState = new Map<ConsumerState, number>();
-    for (const { state } of rows) if (state !== 'healthy') byState.set(state, (byState.get(state) ?? 0) + 1);
-    return byState;
-  }, [rows]);
+  const count = useCallback(
+    function* () {
+      const byState = new Map<ConsumerState, number>();
+      yield* eachInSteps(rows, ({ state }) => byState.set(state, (byState.get(state) ?? 0) + 1));
+      return { total: rows.length, byState };
+    },
+    [rows],
+  );
+  const counted = useSteps(count, rows.length > maxCountedAtOnce);
+  if (counted === null) return t('model:loading');
+  const { total, byState: counts } = counted;
   return (
-    <span data-testid="consumer-count" data-count={rows.length}>
-      {t('trends:consumers.count', { count: rows.length })}
+    <span data-testid="consumer-count" data-count={total}>
+      {t('trends:consumers.count', { count: total })}
       {consumerStates
         .filter((state) => state !== 'healthy')
         .filter((state) => counts.has(state))

@@ -1,4 +1,4 @@
-import type { Steps } from '../../lib/steps';
+import { eachInSteps, type Steps } from '../../lib/steps';
 import type { Column } from './column';
 import { tablePreference } from './table-preference';
 
@@ -27,10 +27,10 @@ export function* nameWidths<Row>(columns: readonly Column<Row>[], rows: readonly
     if (namesWidth) width += rows.reduce((widest, row) => Math.max(widest, namesWidth(row)), 0);
     for (const read of Object.values(names ?? {})) {
       let longest = '';
-      for (const row of rows) {
+      yield* eachInSteps(rows, (row) => {
         const name = read(row);
         if (typeof name === 'string' && name.length > longest.length) longest = name;
-      }
+      });
       width += estimatedWidth(longest);
     }
     widths.set(id, Math.ceil(width));

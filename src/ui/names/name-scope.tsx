@@ -1,6 +1,6 @@
 import { createContext, use, useCallback, useState, type ReactNode } from 'react';
 import { fewNames, noSiblings, Siblings } from '../../lib/names/siblings';
-import { mapInSteps, type Steps } from '../../lib/steps';
+import { eachInSteps, mapInSteps, type Steps } from '../../lib/steps';
 import { useSteps } from '../use-steps';
 
 /** Names are told apart from others of their kind. */
@@ -63,7 +63,7 @@ class NameIndex {
     for (const [kind, read] of readers.flatMap((byKind) => Object.entries(byKind))) {
       const names = added.get(kind) ?? new Set();
       added.set(kind, names);
-      yield* mapInSteps(rows, (row) => {
+      yield* eachInSteps(rows, (row) => {
         const found = read(row) ?? [];
         for (const name of typeof found === 'string' ? [found] : found) names.add(name);
       });
@@ -73,14 +73,21 @@ class NameIndex {
       const around = outer?.get(kind) ?? noSiblings;
       for (const name of around.names) names.add(name);
       yield;
-      const same = [around, this.#last.get(kind)].find(
-        (known) => known?.names.length === names.size && known.names.every((name) => names.has(name)),
-      );
-      const siblings = same ?? new Siblings([...names]);
+      const siblings = yield* siblingsOf(names, [around, this.#last.get(kind)]);
       yield* siblings.prepare();
       all.set(kind, siblings);
     }
     if (all.size !== this.#last.size || [...all].some(([kind, one]) => one !== this.#last.get(kind))) this.#last = all;
     return this.#last;
   }
+}
+
+/** One of the known, if it has just these names. */
+function* siblingsOf(names: ReadonlySet<string>, known: readonly (Siblings | undefined)[]): Steps<Siblings> {
+  for (const one of known) {
+    if (one?.names.length !== names.size) continue;
+    const found = yield* mapInSteps(one.names, (name) => names.has(name));
+    if (!found.includes(false)) return one;
+  }
+  return new Siblings([...names]);
 }
