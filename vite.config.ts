@@ -24,6 +24,19 @@ const policy: Plugin = {
   ],
 };
 
+/** Has Chromium compile scripts in the background as they load, instead of function by function when they first run. */
+const compileAtOnce = (names = /./): Plugin => ({
+  name: 'compile-at-once',
+  generateBundle: {
+    // The hint counts only at the very top.
+    order: 'post',
+    handler(_, bundle) {
+      for (const file of Object.values(bundle))
+        if (file.type === 'chunk' && names.test(file.name)) file.code = `//# allFunctionsCalledOnLoad\n${file.code}`;
+    },
+  },
+});
+
 const licenses = licensePlugins(['tailwindcss']);
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
@@ -31,14 +44,14 @@ const at = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 export default defineConfig({
   // Relative, so that the files work under any path.
   base: './',
-  plugins: [react(), tailwindcss(), policy, licenses.collect(), licenses.write, sdkPlugin],
+  plugins: [react(), tailwindcss(), policy, compileAtOnce(), licenses.collect(), licenses.write, sdkPlugin],
   define: {
     __BUILD__: JSON.stringify(buildName()),
   },
   // `es`: the worker loads its chunks by import(), which needs only script-src 'self'.
   worker: {
     format: 'es',
-    plugins: () => [licenses.collect()],
+    plugins: () => [licenses.collect(), compileAtOnce(/^(first|nats-library)$/)],
     rolldownOptions: { output: { entryFileNames: 'assets/engine-[name]-[hash].js', codeSplitting } },
   },
   build: {

@@ -8,14 +8,23 @@ import { LanguageSwitch } from './shell/language-switch';
 import { Brand } from './shell/logo';
 import { parseRoute } from './shell/route-info';
 
+interface ConnectProps extends Pick<ConnectPageProps, 'user' | 'offer' | 'notice' | 'keeping'> {
+  /** What follows the sign-in, if that is the console. It is prepared in the meantime. */
+  readonly shell?: ReactNode;
+}
+
 /** The connect screen, configured for this installation. */
-export function Connect(props: Pick<ConnectPageProps, 'user' | 'offer' | 'notice' | 'keeping'>) {
+export function Connect({ shell, ...props }: ConnectProps) {
   const { servers } = useInstallation().config;
-  const isWall = props.user === 'observer';
   // While a person types.
   useEffect(() => {
-    if (!isWall) void loadFirstScreen();
-  }, [isWall]);
+    if (shell === undefined) return;
+    const left = new AbortController();
+    Promise.all([import('./warm-up/warm-up'), loadFirstScreen()])
+      .then(([{ warmUp }]) => warmUp(shell, left.signal))
+      .catch(() => undefined);
+    return () => left.abort();
+  }, [shell]);
   return (
     <>
       <ConfigBanner />

@@ -27,7 +27,7 @@ declare const __BUILD__: string;
 export async function start(engineUrl: string, shell: ReactNode, user: WantedUser = 'system'): Promise<void> {
   const messages = startI18n().then(() => showLanguage(preferredLanguage()));
   const [{ connect, open }] = await Promise.all([
-    engineHome() === 'service' ? withService(messages) : withWorker(engineUrl, user),
+    engineHome() === 'service' ? withService(messages) : withWorker(engineUrl, user, shell),
     messages,
   ]);
   const router = makeRouter(() => (
@@ -74,8 +74,10 @@ async function withService(messages: Promise<unknown>): Promise<PreparedEngine> 
 }
 
 /** Starts the page's own engine, which the user signs in on the connect screen. */
-async function withWorker(engineUrl: string, user: WantedUser): Promise<PreparedEngine> {
+async function withWorker(engineUrl: string, user: WantedUser, shell: ReactNode): Promise<PreparedEngine> {
   const client = new EngineClient(workerSpawner(engineUrl), __BUILD__);
   await readInstallation(client);
-  return { connect: <Connect user={user} offer={await loadDemo(client, user)} />, open: () => Promise.resolve(client) };
+  const offer = await loadDemo(client, user);
+  const connect = <Connect user={user} offer={offer} shell={user === 'observer' ? undefined : shell} />;
+  return { connect, open: () => Promise.resolve(client) };
 }

@@ -40,14 +40,24 @@ export function setMessageContext(chosen: MessageContext | null): void {
   pageContext = chosen;
 }
 
-/** The words of an instance of i18next, without React. */
+/** The words of an instance of i18next, without React. Good until its language changes. */
 export function translate(t: TFunction, fixedContext?: MessageContext): Translate {
-  return (key, values = {}) => {
+  const look: Translate = (key, values = {}) => {
     const replace = Object.fromEntries(
       Object.entries(values).map(([name, value]) => [name, typeof value === 'string' ? value : formatNumber(value)]),
     );
     const { count } = values;
     const context = fixedContext ?? pageContext;
     return t(key, { ...(context && { context }), replace, ...(count === undefined ? {} : { count: Number(count) }) });
+  };
+  // Most messages have no values, and looking them up would take a seventh of a render.
+  const known = { plain: new Map<MessageKey, string>(), service: new Map<MessageKey, string>() };
+  return (key, values) => {
+    if (values !== undefined) return look(key, values);
+    const texts = known[pageContext ?? 'plain'];
+    const text = texts.get(key) ?? look(key);
+    const isLoaded = !key.endsWith(`:${text}`);
+    if (isLoaded) texts.set(key, text);
+    return text;
   };
 }

@@ -7,6 +7,7 @@ import { useTrendCharts } from '../../state/cluster/use-trend-charts';
 import { useFlows } from '../../state/flows';
 import { useMay } from '../../state/sign-in/use-person';
 import { usePageSearch } from '../../state/use-page-search';
+import { Deferred } from '../../ui/deferred';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
@@ -80,8 +81,10 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
         metas={metas.filter((meta) => !troubledMetas.includes(meta))}
         range={range}
       />
-      <QuietLists {...listed} />
-      {hasWebhook && <WebhookLine />}
+      <Deferred>
+        <QuietLists {...listed} />
+        {hasWebhook && <WebhookLine />}
+      </Deferred>
     </Page>
   );
 }

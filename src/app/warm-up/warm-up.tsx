@@ -1,0 +1,42 @@
+import { createMemoryHistory, RouterProvider } from '@tanstack/react-router';
+import { Activity, type ReactNode } from 'react';
+import { createRoot } from 'react-dom/client';
+import { EngineClient } from '../../state/engine/engine-client';
+import { EngineProvider } from '../../state/engine/engine-context';
+import { paths } from '../../text/paths';
+import { makeRouter } from '../router';
+import { sampleCluster, sampleServer, sampleStatus } from './sample-cluster';
+
+/** So that it does not hold up the real overview (ms). */
+const cleanUpAfter = 2000;
+
+/**
+ * Renders the overview of a sample while a person signs in, because code runs several times as fast the second time.
+ * This takes idle time only, runs no effects, and goes into an element outside the document, which is returned.
+ */
+export async function warmUp(shell: ReactNode, signal: AbortSignal): Promise<HTMLElement> {
+  const element = document.createElement('div');
+  const history = createMemoryHistory({ initialEntries: [paths.overview(sampleCluster.key).slice(1)] });
+  const router = makeRouter(() => shell, history);
+  await router.load();
+  if (signal.aborted) return element;
+  const root = createRoot(element);
+  root.render(
+    <Activity mode="hidden">
+      <EngineProvider client={sampleClient()}>
+        <RouterProvider router={router} />
+      </EngineProvider>
+    </Activity>,
+  );
+  signal.addEventListener('abort', () => setTimeout(() => root.unmount(), cleanUpAfter));
+  return element;
+}
+
+function sampleClient(): EngineClient {
+  const client = new EngineClient(() => ({ post: () => undefined, close: () => undefined }), '');
+  client.close();
+  client.state.setState({ health: 'answering', status: sampleStatus });
+  client.rows('cluster').listing.setState({ rows: [sampleCluster], loaded: true });
+  client.rows('servers').listing.setState({ rows: [sampleServer], loaded: true });
+  return client;
+}
