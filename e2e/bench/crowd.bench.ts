@@ -7,6 +7,7 @@ import { recordMarks } from '../support/marks';
 import { startWorld, type Cluster } from '../support/world';
 import { tourOfConsumers } from './fleet-pages';
 import { measured } from './measured';
+import { reportNeighbour } from './neighbour';
 import { saidAt } from './seen';
 import { Watching } from './watching';
 
@@ -25,6 +26,7 @@ async function measureAt(browser: Browser, consumers: number) {
   await fleet.addStreams();
   await fleet.growTo(consumers);
   await fleet.connection.close();
+  if (consumers > 10_000) await reportNeighbour(world.cluster, size);
   const begun = performance.now();
   const watching = await Watching.start(world.cluster);
   const page = await watching.open(browser);

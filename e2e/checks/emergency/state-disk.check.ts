@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { choosePort } from '../../../scripts/cluster/ports.mjs';
 import { startReceiver } from '../../../src/testing/webhook-receiver';
 import { chooseTriage } from '../../support/action-menu';
 import { expectCleanInBothThemes } from '../../support/axe';
@@ -14,18 +15,26 @@ import { smallDisk } from './small-disk';
 const patient = { timeout: 60_000 };
 const title = 'The Conclave service cannot write its state folder';
 
-for (const code of ['ENOSPC', 'EROFS'] as const) {
-  test(`a state disk that fails with ${code} locks nobody out, also at the start`, async ({ page }, info) => {
+const cases = [
+  ['ENOSPC', 'alone'],
+  ['EROFS', 'alone'],
+  ['ENOSPC', 'in a thread'],
+] as const;
+
+for (const [code, place] of cases) {
+  test(`a state disk that fails with ${code} locks nobody out, also at the start: ${place}`, async ({ page }, info) => {
     test.setTimeout(400_000);
     const world = await startWorld({ fill: false, websocket: false, names: ['n1', 'n2', 'n3'] });
     const [disk, receiver] = [await smallDisk(), await startReceiver()];
     afterServices(() => Promise.all([world.dispose(), receiver.close()]).then(() => disk.dispose()));
     const stateFolder = join(disk.path, 'state');
     writeFileSync(info.outputPath('url'), receiver.url);
+    writeFileSync(info.outputPath('down.json'), JSON.stringify({ url: `127.0.0.1:${await choosePort()}` }));
+    const others = place === 'alone' ? [] : ['--context', info.outputPath('down.json')];
     const service = await startService({
       urls: world.cluster.servers.map(clientUrl),
       login: world.cluster.logins.admin,
-      args: ['--state', stateFolder, '--webhook-file', info.outputPath('url')],
+      args: ['--state', stateFolder, '--webhook-file', info.outputPath('url'), ...others],
     });
     const open = () => signInAs({ url: service.url, stateFolder }, 'viewer');
     const statusOf = async (headers: RequestHeaders) => (await ask(service, 'GET', '/session', headers)).status;
@@ -41,7 +50,8 @@ for (const code of ['ENOSPC', 'EROFS'] as const) {
 
     await disk.fail(code);
     const meanwhile = await open();
-    const metrics = async () => (await ask(service, 'GET', '/metrics', meanwhile)).body;
+    const metrics = async () =>
+      (await ask(service, 'GET', '/metrics', meanwhile)).body.replaceAll('{context="admin"}', '');
     await ask(service, 'DELETE', '/session', earlier);
     expect([await statusOf(earlier), await statusOf(meanwhile)]).toEqual([401, 200]);
     await expect.poll(alerts, patient).toHaveLength(1);

@@ -6,7 +6,7 @@ import { open, signedInBrowser } from './pages';
 import { largeSubject, realSubject, subjectsOfEachTest } from './subjects';
 
 const soakMinutes = Number(process.env['CONCLAVE_SOAK_MINUTES'] ?? 20);
-const maxResidentMiB = 400;
+const maxResidentMiB = 300;
 const minute = 60_000;
 
 const subjects = subjectsOfEachTest();
@@ -19,11 +19,12 @@ test(`memory over ${soakMinutes} minutes`, async ({ browser }) => {
     for (const path of ['overview', 'streams']) await open(contexts[index]!, subject, path);
   const peaks = subjects.map((): number[] => []);
   console.log('minute, then the peak resident MiB in it with 30 and with 10,000 streams');
+  const begun = performance.now();
   for (let elapsed = 1; elapsed <= soakMinutes; elapsed += 1) {
     // A page also comes and goes every minute.
     const visitors = await Promise.all(subjects.map((subject, index) => open(contexts[index]!, subject, 'streams')));
     const samples = subjects.map((): number[] => []);
-    for (let second = 0; second < 60; second += 1) {
+    while (performance.now() < begun + elapsed * minute || samples[0]!.length === 0) {
       subjects.forEach(({ service }, index) => samples[index]!.push(residentMiB(service.pid)));
       await measureFor(1000);
     }

@@ -1,0 +1,44 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as measureFor } from 'node:timers/promises';
+import type { Cluster } from '../../scripts/cluster/cluster.mjs';
+import { waitFor } from '../../scripts/cluster/wait.mjs';
+import { Codec } from '../../src/engine/codec';
+import { report } from '../../src/testing/bench-results';
+import { clientUrl } from '../support/service';
+import { ask, buildOf, openSocket, signIn } from '../support/service-client';
+import { startWorld } from '../support/world';
+import { Watching } from './watching';
+
+/** Visits a small cluster again and again, while the same service reads a large one for the first time. */
+export async function reportNeighbour(large: Cluster, size: string) {
+  const small = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
+  const { servers, logins, dir } = small.cluster;
+  const context = join(dir, 'small.json');
+  writeFileSync(context, JSON.stringify({ url: clientUrl(servers[0]!), ...logins.admin }));
+  const { service } = await Watching.start(large, 0, { args: ['--context', context] });
+  await waitFor(() => service.output().includes('[small] Connected'), { what: 'the small cluster' });
+  const build = await buildOf(service, await signIn(service, service.address));
+  const visit = async (id: string) => {
+    const headers = await signIn(service, service.address);
+    await ask(service, 'GET', '/clusters', headers);
+    const { socket, messages } = await openSocket({ url: `${service.url}/clusters/${id}` }, headers, build);
+    socket.send(new Codec().encode({ type: 'watch', id: 1, topic: 'servers', filter: {} }));
+    await waitFor(() => messages.some(({ type }) => type === 'patch'), { what: 'the servers', intervalMs: 3 });
+    socket.close();
+  };
+  const visits = async (id: string) => {
+    const times = [];
+    for (const end = performance.now() + 45_000; performance.now() < end; await measureFor(250)) {
+      const begun = performance.now();
+      await visit(id);
+      times.push(performance.now() - begun);
+    }
+    return times;
+  };
+  const [own, beside] = await Promise.all([visits(large.logins.admin.user), visits('small')]);
+  report(`${size}: sign-in to first rows while they are read`, 'ms', own);
+  report(`${size}: the same for a small cluster beside it`, 'ms', beside, { p95: 500 });
+  await service.stop();
+  await small.dispose();
+}
