@@ -15,6 +15,7 @@ import type { Tenancy } from './access/tenancy';
 import { protocolPings } from './api/account-pings';
 import { ApiPolls } from './api/api-polls';
 import { ConsumerLookups, holderOf } from './api/consumer-lookups';
+import { StreamProbes } from './api/stream-probes';
 import { ConnectionMonitor } from './connection-monitor';
 import { createIngest, UndecodableTally, type Ingest, type ObservationSink } from './intake/ingest';
 import type { IntakeRecording } from './intake/recording';
@@ -130,18 +131,15 @@ export class Collector {
       lane: new HeavyRequestQueue(),
       roster: this.#roster,
       round: this.#rounds.ask.bind(this.#rounds),
+      apiRoute: this.apiRoute.bind(this),
       pause: () => this.#liveness.pause(),
       isVisible: () => this.#visible,
       onError: deps.onError,
     };
-    const lookups = new ConsumerLookups({
-      ...common,
-      apiRoute: (account, domain) => this.apiRoute(account, domain),
-      hostOf: (stream) => holderOf(deps.facts(), stream),
-    });
+    const lookups = new ConsumerLookups({ ...common, hostOf: (stream) => holderOf(deps.facts(), stream) });
     this.#streams = api
       ? new ApiPolls({ ...common, lookups, api, facts: () => deps.facts().api })
-      : new StreamRounds({ ...common, lookups, index: this.#index });
+      : new StreamRounds({ ...common, lookups, probes: new StreamProbes(common), index: this.#index });
     this.#topology = new TopologyPoll({ ...common, servers: () => this.#roster.known().size });
     this.#schedule = new Schedule({
       ...common,

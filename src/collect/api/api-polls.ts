@@ -86,7 +86,8 @@ export class ApiPolls implements StreamSource {
     return [...(this.#deps.facts()?.streams.values() ?? [])].reduce((sum, stream) => sum + this.#listCostOf(stream), 0);
   }
 
-  async details({ streams }: ShownStreams): Promise<PollCost> {
+  async details(shown: ShownStreams): Promise<PollCost> {
+    const streams = namesIn(shown);
     if (streams.length === 0) return 0;
     return (await this.#read(streams.slice(0, maxSingleReads))).cost;
   }
@@ -114,7 +115,7 @@ export class ApiPolls implements StreamSource {
     await Promise.all([
       this.#reader.infos(changed.flatMap(([name, what]) => (what === 'stream' ? [name] : []))),
       this.#reader.consumers(
-        changed.flatMap(([name]) => (shown.streams.includes(name) && !this.#isCrowded(name) ? [name] : [])),
+        changed.flatMap(([name]) => (namesIn(shown).includes(name) && !this.#isCrowded(name) ? [name] : [])),
       ),
     ]);
     return true;
@@ -209,3 +210,5 @@ function areConsumersInDoubt({ consumers, report }: ListedStream, electedBy: num
   const { items } = consumers;
   return items.size !== report?.detail.state.consumers || [...items.values()].some(({ missing }) => missing !== null);
 }
+
+const namesIn = ({ streams }: ShownStreams) => streams.map((stream) => streamPlace(stream).name);

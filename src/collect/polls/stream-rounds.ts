@@ -2,6 +2,7 @@ import { consumerPlace, streamPlace, type AccountId, type ServerName } from '../
 import type { DurationMs } from '../../domain/base/time';
 import type { AccountIndex } from '../access/account-index';
 import type { ConsumerLookups } from '../api/consumer-lookups';
+import type { StreamProbes } from '../api/stream-probes';
 import { batches } from '../rounds/batches';
 import { costOfAll, type PollCost } from '../rounds/budget';
 import type { Priority } from '../rounds/heavy-request-queue';
@@ -17,8 +18,12 @@ export interface StreamRoundsDeps extends WholeAccountsDeps {
   readonly index: AccountIndex;
   readonly lookups: Pick<ConsumerLookups, 'read'>;
   readonly onError: (error: unknown) => void;
+  readonly probes: StreamProbes;
 }
 
+/** From this many stream replicas on, an account is read for a page only if one of its streams on screen changes. */
+const probedFrom = 1000;
+const maxProbes = 10;
 /** How often the configurations of a large account are read while one of its streams is on screen. */
 const shownConfigurationPeriod: DurationMs = 10_000;
 /** Listing a consumer takes the servers about this many times as long as reporting it with its account. */
@@ -101,13 +106,16 @@ export class StreamRounds implements StreamSource {
     return listing + (await this.#whole.sweep(this.#accounts().filter((account) => this.#deps.index.isRead(account))));
   }
 
-  async details({ accounts }: ShownStreams): Promise<PollCost> {
+  async details(shown: ShownStreams): Promise<PollCost> {
+    this.#deps.probes.keepOnly(shown.streams);
     const now = this.#deps.clock.now();
     const isConfigurationDue = Math.abs(now - this.#configuredAt) >= shownConfigurationPeriod;
     if (isConfigurationDue) this.#configuredAt = now;
     let cost = 0;
-    for (const account of accounts)
+    for (const account of shown.accounts) {
+      if (await this.#isAtRest(account, shown)) continue;
       cost += this.#costOf(await this.#account(1, account, this.#depthOf(account, isConfigurationDue)));
+    }
     return cost;
   }
 
@@ -138,6 +146,13 @@ export class StreamRounds implements StreamSource {
       1,
       this.#accounts().filter((account) => !this.#deps.index.isRead(account)),
     );
+  }
+
+  async #isAtRest(account: AccountId, { streams, whole }: ShownStreams): Promise<boolean> {
+    const { index, probes } = this.#deps;
+    const own = streams.filter((stream) => streamPlace(stream).account === account);
+    if (index.replicaCountOf(account) < probedFrom || whole.has(account) || own.length > maxProbes) return false;
+    return (await Promise.all(own.map((stream) => probes.isAtRest(stream)))).every(Boolean);
   }
 
   #isWorthLookingUp(account: AccountId, count: number): boolean {

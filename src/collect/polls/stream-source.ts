@@ -7,7 +7,7 @@ import type { Priority } from '../rounds/heavy-request-queue';
 export interface ShownStreams {
   readonly accounts: ReadonlySet<AccountId>;
   /** Those that are shown by themselves. */
-  readonly streams: readonly StreamName[];
+  readonly streams: readonly StreamKey[];
   readonly consumers: readonly ShownConsumers[];
   /** The accounts of which all consumers are needed. */
   readonly whole: ReadonlySet<AccountId>;

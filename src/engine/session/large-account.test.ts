@@ -111,7 +111,7 @@ describe('in an account with many consumers', () => {
   });
 
   it('none is polled if no reply could hold them, the model says so, and a page still gets its own', async () => {
-    const { transport, watch, advance, model } = await watched(60_000);
+    const { transport, watch, close, advance, model } = await watched(60_000);
     expect(model().summary).toMatchObject({ mark: 'unknown', omittedConsumers: 60_020, readingConsumers: null });
     expect(model().streams.get(keyOf('FLEET'))).toMatchObject({
       config: { replicas: 1 },
@@ -126,6 +126,9 @@ describe('in an account with many consumers', () => {
     expect(
       incidents()?.flatMap(({ findings }) => findings.filter(({ code }) => code === 'consumersUnread')),
     ).toMatchObject([{ values: { consumers: 60_020 } }]);
+    close();
+    await advance(310_000);
+    expect(model().consumers.size).toBe(0);
   });
 });
 
@@ -142,4 +145,23 @@ it('finds, keeps and clears the trouble of a stream whose consumers are judged o
   few.lastSeq = 500;
   await advance(60_000);
   expect(found()).toMatchObject([{ phase: 'quiet' }]);
+});
+
+it.each([
+  ['only while it changes', ['APP'], false],
+  ['all the time, without access to the account', [], true],
+])('reads an account with many streams for the page of one %s', async (_, imports, isReadAtRest) => {
+  const { cluster, transport, watch, advance } = await watched(0, imports);
+  for (const name of names(400)) addStream(cluster, 'APP', name, ['n1', 'n2', 'n3']);
+  await advance(6000);
+  const rows = watch('streams', { stream: keyOf('device-7') });
+  await advance(4000);
+  const from = transport.requests.length;
+  await advance(4200);
+  expect(transport.requests.slice(from).some(({ subject }) => subject.endsWith('APP.JSZ'))).toBe(isReadAtRest);
+  for (const lastSeq of [200, 300, 400]) {
+    cluster.streams.get('APP device-7')!.lastSeq = lastSeq;
+    await advance(2500);
+    expect(rows()?.[0]?.replicas.map(({ state }) => state?.lastSeq)).toEqual([lastSeq, lastSeq, lastSeq]);
+  }
 });

@@ -51,7 +51,7 @@ export interface Maintenance {
   readonly impact: StopImpact | null;
 }
 
-/** Half as much again as the longest time between two polls of the streams (ms). */
+/** Older streams are not relied on, even if the budget puts more than this between their polls (ms). */
 const maxStreamsAge: DurationMs = 45_000;
 const streamPolls: readonly RoundModel['request'][] = ['placement', 'account', 'configuration'];
 

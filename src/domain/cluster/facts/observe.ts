@@ -33,7 +33,7 @@ export function observe(facts: ClusterFacts, observation: Observation): ClusterF
     case 'ports':
       return { ...facts, isOverPorts: true };
     case 'round':
-      return withRound(facts, observation.round);
+      return withoutOldLookups(withRound(facts, observation.round), observation.round.endedAt);
     case 'lateReply':
       return withServer(facts, observation.server, (server) => foldSignOfLife(server, observation.at));
     case 'statsz':
@@ -189,4 +189,18 @@ function poolOf(facts: ClusterFacts) {
     }
     return null;
   };
+}
+
+/** Longer than the default budget puts between two lists of a stream that is on screen. */
+const unpolledKeptFor = 5 * 60_000;
+
+/** No poll overtakes the lookups of an account whose consumers are left out, so they would be shown for ever. */
+function withoutOldLookups(facts: ClusterFacts, now: LocalMs): ClusterFacts {
+  let next = facts;
+  for (const [id, account] of facts.accounts) {
+    if (!account.oversize?.value || account.lookups === undefined) continue;
+    const lookups = new Map([...account.lookups].filter(([, { askedAt }]) => now - askedAt < unpolledKeptFor));
+    if (lookups.size < account.lookups.size) next = withAccount(next, id, () => ({ ...account, lookups }));
+  }
+  return next;
 }

@@ -15,7 +15,7 @@ export function shownBy(watches: readonly WatchedTopic[], model: ClusterModel): 
     lists.size === 0 ? [] : [...streams.values()].filter(({ account }) => lists.has(undefined) || lists.has(account));
   return {
     accounts: new Set([...named, ...listed].map(({ account }) => account)),
-    streams: [...new Set(named.map(({ name }) => name))],
+    streams: [...new Set(named.map(({ key }) => key))],
     consumers: shownConsumers(watches, model),
     whole: new Set(listed.map(({ account }) => account)),
   };

@@ -1,0 +1,59 @@
+import { deepEqual } from '../../domain/base/equality';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { isToken } from '../../domain/base/token';
+import { contactStatus } from '../../domain/cluster/raft/replica-status';
+import type { ReportedStream } from '../../domain/replies/jsz';
+import { listedStreamInfo } from '../../wire/listed';
+import { apiCost, trafficOf } from './api-cost';
+import type { ConsumerLookupsDeps } from './consumer-lookups';
+import { askApi } from './list-pages';
+
+/** A stream without a leader does not reply, and the read of its account waits for this long. */
+const deadlineMs = 750;
+
+/**
+ * Asks for single streams through their account's API, to learn whether the account is worth reading. That reply cannot
+ * replace the read, because it has the messages of the leader alone, and the page shows those of each replica.
+ */
+export class StreamProbes {
+  readonly #last = new Map<StreamKey, unknown>();
+  /** The server logs each denial, so these are not asked for again. */
+  readonly #denied = new Set<StreamKey>();
+
+  constructor(private readonly deps: Pick<ConsumerLookupsDeps, 'apiRoute' | 'budget'>) {}
+
+  keepOnly(streams: readonly StreamKey[]): void {
+    for (const stream of this.#last.keys()) if (!streams.includes(stream)) this.#last.delete(stream);
+  }
+
+  /** Whether the stream is in sync and as it was when last asked. `false` also if that cannot be told. */
+  async isAtRest(stream: StreamKey): Promise<boolean> {
+    const [before, now] = [this.#last.get(stream), await this.#read(stream)];
+    this.#last.set(stream, now);
+    return now !== null && deepEqual(before, now);
+  }
+
+  async #read(stream: StreamKey): Promise<object | null> {
+    const { apiRoute, budget } = this.deps;
+    const { account, domain, name } = streamPlace(stream);
+    const route = apiRoute(account, domain);
+    if (route === null || this.#denied.has(stream) || !isToken(name)) return null;
+    const answer = await askApi(route, ['STREAM', 'INFO', name], '', deadlineMs);
+    if (!answer.ok) {
+      if (answer.error.code === 'denied') this.#denied.add(stream);
+      return null;
+    }
+    budget.charge(apiCost(budget, trafficOf([answer.value.payload])));
+    const info = listedStreamInfo(answer.value.payload);
+    return info?.kind === 'reported' ? restingPart(info.detail) : null;
+  }
+}
+
+/** Without the ages, which always change. `null`: a replica is not in sync. */
+function restingPart({ created, config, state, group, mirror, sources }: ReportedStream): object | null {
+  const peers = group?.replicas ?? [];
+  if (group?.leader === null || peers.some((peer) => !peer.current || contactStatus(peer).kind !== 'fresh'))
+    return null;
+  const upstreams = [mirror, ...sources].map((one) => [one?.lag, one?.error]);
+  return { created, config, state, upstreams, leader: group?.leader, peers: peers.map(({ name }) => name) };
+}
