@@ -19,6 +19,15 @@ export default defineConfig({
     ssr: 'src/service/main.ts',
     target: 'node20',
     outDir: 'dist-service',
-    rolldownOptions: { output: { entryFileNames: 'conclave.js', codeSplitting: false, banner: '#!/usr/bin/env node' } },
+    rolldownOptions: {
+      output: {
+        entryFileNames: 'conclave.js',
+        codeSplitting: false,
+        // Each thread keeps the source in memory, where one character beyond Latin-1 doubles its size.
+        minify: { compress: false, mangle: false, codegen: { removeWhitespace: false, asciiOnly: true } },
+        comments: false,
+        banner: '#!/usr/bin/env node',
+      },
+    },
   },
 });

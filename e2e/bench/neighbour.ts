@@ -29,10 +29,11 @@ export async function reportNeighbour(large: Cluster, size: string) {
   };
   const visits = async (id: string) => {
     const times = [];
-    for (const end = performance.now() + 45_000; performance.now() < end; await measureFor(250)) {
+    for (const end = performance.now() + 45_000; performance.now() < end;) {
       const begun = performance.now();
       await visit(id);
       times.push(performance.now() - begun);
+      await measureFor(250);
     }
     return times;
   };

@@ -109,3 +109,24 @@ describeLines()('%s servers that drop a client over the size of its consumers', 
     expect(row?.summary).toMatchObject({ streams: Fleet.streams, mark: 'unknown' });
   });
 });
+
+describeLines('2.10')('an account with many streams, on %s', (line) => {
+  it('is not read for the page of an idle stream, which still shows a new message', { timeout: 180_000 }, async () => {
+    const cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, names: ['n1', 'n2', 'n3'] });
+    onTestFinished(() => cluster.dispose());
+    await cluster.waitUntilHealthy();
+    const fleet = new Fleet(await connectAs(cluster, 'app'));
+    const system = await connectAs(cluster, 'admin');
+    onTestFinished(() => system.close().then(() => fleet.connection.close()));
+    await fleet.addStreams(0, 1000, (index) => (index === 1 ? 3 : 1));
+    const asked: string[] = [];
+    system.subscribe('$SYS.REQ.ACCOUNT.APP.JSZ', { callback: () => asked.push('account') });
+    system.subscribe(`APP.$JS.API.STREAM.INFO.${name}`, { callback: () => asked.push('stream') });
+    const rows = (await connected(cluster, 'admin')).watch('streams', { stream });
+    await expect.poll(() => asked.slice(-4).join(), { timeout: 40_000 }).toBe('stream,stream,stream,stream');
+    asked.length = 0;
+    await fleet.connection.request(`${name}.a`, 'hello');
+    await expect.poll(() => asked, { timeout: 5000 }).toContain('account');
+    await rows.until(([one]) => one!.replicas.every(({ state }) => state?.lastSeq === 1), 'the message');
+  });
+});

@@ -4,6 +4,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { name, version } from '../../package.json';
 import type { DurationMs } from '../domain/base/time';
 import { ok, type Result } from '../lib/result';
+import { trust } from '../state/engine/trust';
 import { readNewPassword } from './access/password-prompt';
 import { runPeopleCommand } from './access/people-command';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
@@ -29,7 +30,7 @@ const stopTimeout: DurationMs = 5000;
 // Dozens of requests may wait on one abort signal, which Node would report as a leak.
 setMaxListeners(0);
 if (parentPort === null) await runProgram();
-else runClusterThread(parentPort, workerData as ThreadSetup);
+else runClusterThread(parentPort, trust<ThreadSetup>(workerData));
 
 async function runProgram(): Promise<void> {
   const commandLine = readCommandLine(process.argv.slice(2));

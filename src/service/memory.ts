@@ -2,6 +2,8 @@ import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
 
 /** Gaps between objects are closed while they take more than this share of the heap, and more than these bytes. */
 const maxGaps = { share: 0.08, bytes: 8 * 1024 * 1024 };
+/** Garbage fills them before the next collection, which is what closes them. */
+const closingSeconds = 30;
 
 /**
  * On a machine with plenty of memory, V8 lets garbage grow to three times the live heap before it collects, and its young
@@ -15,13 +17,14 @@ export function keepHeapSmall(): void {
 
 /** V8 moves objects together only if it optimises for size, which costs a tenth more CPU. The flag is for all threads. */
 function closeGaps(): void {
-  let hadGaps = false;
+  let secondsLeft = 0;
   setInterval(() => {
     const hasGaps = getHeapSpaceStatistics().some(
       ({ space_name: name, space_size: size, space_used_size: used }) =>
         name === 'old_space' && size - used > Math.max(maxGaps.bytes, maxGaps.share * size),
     );
-    if (hasGaps || hadGaps) setFlagsFromString(hasGaps ? '--optimize-for-size' : '--no-optimize-for-size');
-    hadGaps = hasGaps;
+    if (!hasGaps && secondsLeft === 0) return;
+    secondsLeft = hasGaps ? closingSeconds : secondsLeft - 1;
+    setFlagsFromString(secondsLeft > 0 ? '--optimize-for-size' : '--no-optimize-for-size');
   }, 1000).unref();
 }

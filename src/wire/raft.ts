@@ -1,4 +1,5 @@
 import type { Count } from '../domain/base/count';
+import { sameItems } from '../domain/base/equality';
 import { clusterName, peerId, serverName, type PeerId, type ServerName } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
 import type { DesiredFacts, GroupFacts, MetaFacts, MetaSnapshot, PeerFacts } from '../domain/replies/raft';
@@ -82,13 +83,26 @@ function peerRow(row: ReplyFields): PeerFacts {
   };
 }
 
+/** By their first row, the latest lists that consist of shared rows. */
+const peerLists = new WeakMap<PeerFacts, readonly (readonly PeerFacts[])[]>();
+const maxPeerLists = 16;
+
+function sharedPeers(fresh: readonly PeerFacts[]): readonly PeerFacts[] {
+  const [first] = fresh;
+  if (first === undefined || fresh.some(({ active }) => active !== null)) return fresh;
+  const lists = peerLists.get(first) ?? [];
+  const known = lists.find((one) => sameItems(one, fresh));
+  if (known === undefined) peerLists.set(first, [fresh, ...lists.slice(0, maxPeerLists - 1)]);
+  return known ?? fresh;
+}
+
 /** `cluster` of a stream or consumer. */
 export function groupFacts(value: unknown): GroupFacts {
   const group = fields(value);
   return {
     cluster: optional(group, 'name', nameOrNull(clusterName), null),
     leader: optional(group, 'leader', peerNameOrNull, null),
-    replicas: rows(group, 'replicas', peerFacts),
+    replicas: sharedPeers(rows(group, 'replicas', peerFacts)),
     raftGroup: optional(group, 'raft_group', textOrNull, null),
     leaderSince: optional(group, 'leader_since', timeOrNull, null),
     desired: optional(group, 'desired', desiredFacts, null),

@@ -8,6 +8,7 @@ import type { AuditedWallChange } from '../../contract/features/routes';
 import type { Person } from '../../domain/session/access/roles';
 import type { WebhookStatus } from '../../domain/session/installation/webhook-status';
 import type { Result } from '../../lib/result';
+import { trust } from '../../state/engine/trust';
 import type { StartFailure } from '../failure';
 import type { FileCalls } from '../files/file-calls';
 import type { Metric } from '../metrics';
@@ -50,7 +51,7 @@ export function linkOver<Other extends object>(port: MessagePort | Worker, own: 
     {
       post: (message) => port.postMessage(message),
       on: (receive) => void port.on('message', receive),
-      resolver: async (name) => ((await Promise.resolve(own())) as Record<string, () => unknown>)[name],
+      resolver: async (name) => trust<Record<string, () => unknown>>(await Promise.resolve(own()))[name],
       timeout: -1,
     },
   );

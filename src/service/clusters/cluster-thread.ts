@@ -53,8 +53,8 @@ export function runClusterThread(port: MessagePort, setup: ThreadSetup): void {
 
 /** These read their files at each use, so they cannot be handed over. The service has already checked them. */
 function readAgain({ flags, id, label, settings }: ThreadSetup) {
-  // It may be a pipe.
-  const { config: _, ...others } = flags;
+  // The settings may have come from a pipe.
+  const others = { ...flags, config: [] };
   const quiet = () => undefined;
   const clusters = readClusters(others, process.env, { say: quiet, warn: quiet, explain: quiet });
   if (!clusters.ok) throw new Error(clusters.error.problem);

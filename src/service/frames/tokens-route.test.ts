@@ -21,7 +21,7 @@ function setUp(label: string | null = null) {
   const lines: string[] = [];
   const terminal = { say: (line: string) => void lines.push(line), warn: vi.fn(), explain: vi.fn() };
   const deps = { frameTokens: new FrameTokens(() => 0), terminal };
-  const cluster = { id: 'eu', label, hasSharedPrefix: false } as ServedCluster;
+  const cluster = { id: 'eu', label, hasSharedPrefix: false } as unknown as ServedCluster;
   const ask = async (method: string, rest: string, body: object = {}, issuer = backEnd) => {
     const request = Object.assign(requestFrom('127.0.0.1'), { method, headers: { 'content-length': '100' } });
     request.push(JSON.stringify(body));

@@ -15,7 +15,7 @@ it.each([
   const walls = await Walls.open({ stateFolder: temporaryFolder(), now: Date.now, warn: vi.fn() });
   onTestFinished(() => walls.close());
   walls.provision('code', 'prod');
-  const served = (id: string) => ({ id }) as ServedCluster;
+  const served = (id: string) => ({ id }) as unknown as ServedCluster;
   const request = Object.assign(requestFrom('127.0.0.1'), { url: '/wall.html?wall=provisioned' });
   const response = new ServerResponse(request).setHeader('Vary', '*');
   const pages = new Map([['/wall.html', Buffer.from('')]]);

@@ -60,6 +60,7 @@ export function consumerFlow(): FindingRule {
   });
 }
 
+/** Spread last where thousands may have it: V8 gives an object that begins with a spread a hidden class of its own. */
 function figuresOf(one: Pick<FlowCase, 'row'>): Readonly<Record<string, FindingValue>> {
   const { pending, ackPending, redelivered, config } = one.row;
   const limit = config?.maxAckPending ?? 'unlimited';
@@ -118,7 +119,7 @@ function stalled(one: FlowCase, progress: Progress): Verdict | null {
   if (ackedAt === null || one.row.delivery === 'unbound') return null;
   const still = one.stamp.at - ackedAt;
   const severity = isBlocked(one.row) ? blockedSeverity(one, still) : repeatingSeverity(one, still, progress);
-  const values = { ...figuresOf(one), still: { duration: still } };
+  const values = { still: { duration: still }, ...figuresOf(one) };
   return severity && { code: 'consumerStalled', severity, values, since: ackedAt };
 }
 
@@ -156,7 +157,7 @@ function withoutDelivery(one: FlowCase, code: FindingCode, since: LocalMs): Verd
   const still = one.stamp.at - since;
   // Its client may still be working on what it has.
   if (still < one.threshold('no-pulls-after') + (one.row.ackPending > 0 ? longestWait(one.row) : 0)) return null;
-  const values = { ...figuresOf(one), unheld: unheldOf(one), still: { duration: still } };
+  const values = { unheld: unheldOf(one), still: { duration: still }, ...figuresOf(one) };
   // Its client may run on a schedule.
   return { code, severity: still < one.threshold('no-pulls-critical') ? 'P3' : 'P2', values, since };
 }
@@ -169,7 +170,7 @@ function floorStuck(one: FlowCase, { floorAt }: Progress): Verdict | null {
   if (floorAt === null || redelivered === 0) return null;
   const still = one.stamp.at - floorAt;
   if (still < Math.max(one.threshold('ack-floor-after'), stuckDeliveries * longestWait(one.row))) return null;
-  const values = { ...figuresOf(one), floor: String(ackFloor.streamSeq), still: { duration: still } };
+  const values = { floor: String(ackFloor.streamSeq), still: { duration: still }, ...figuresOf(one) };
   return { code: 'ackFloorStuck', severity: 'P3', values, since: floorAt };
 }
 
@@ -212,6 +213,6 @@ function atMaxWaiting(one: FlowCase): Verdict | null {
   const { waiting, pending, config } = one.row;
   const max = config?.other['max_waiting'];
   if (typeof max !== 'number' || max <= 1 || pending === 0 || !one.reaches(approximate(waiting), max)) return null;
-  const values = { ...figuresOf(one), waiting: approximate(waiting), maxWaiting: max };
+  const values = { waiting: approximate(waiting), maxWaiting: max, ...figuresOf(one) };
   return { code: 'consumerMaxWaiting', severity: 'P3', values, holdFor: one.threshold('sustained-for') };
 }
