@@ -4,7 +4,6 @@ import { parentPort, workerData } from 'node:worker_threads';
 import { name, version } from '../../package.json';
 import type { DurationMs } from '../domain/base/time';
 import { ok, type Result } from '../lib/result';
-import { trust } from '../state/engine/trust';
 import { readNewPassword } from './access/password-prompt';
 import { runPeopleCommand } from './access/people-command';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
@@ -30,7 +29,8 @@ const stopTimeout: DurationMs = 5000;
 // Dozens of requests may wait on one abort signal, which Node would report as a leak.
 setMaxListeners(0);
 if (parentPort === null) await runProgram();
-else runClusterThread(parentPort, trust<ThreadSetup>(workerData));
+// oxlint-disable-next-line typescript/consistent-type-assertions -- sent by this very program
+else runClusterThread(parentPort, workerData as ThreadSetup);
 
 async function runProgram(): Promise<void> {
   const commandLine = readCommandLine(process.argv.slice(2));

@@ -8,7 +8,6 @@ import type { AuditedWallChange } from '../../contract/features/routes';
 import type { Person } from '../../domain/session/access/roles';
 import type { WebhookStatus } from '../../domain/session/installation/webhook-status';
 import type { Result } from '../../lib/result';
-import { trust } from '../../state/engine/trust';
 import type { StartFailure } from '../failure';
 import type { FileCalls } from '../files/file-calls';
 import type { Metric } from '../metrics';
@@ -51,7 +50,8 @@ export function linkOver<Other extends object>(port: MessagePort | Worker, own: 
     {
       post: (message) => port.postMessage(message),
       on: (receive) => void port.on('message', receive),
-      resolver: async (name) => trust<Record<string, () => unknown>>(await Promise.resolve(own()))[name],
+      // oxlint-disable-next-line typescript/consistent-type-assertions -- both sides take the names from this file
+      resolver: async (name) => ((await Promise.resolve(own())) as Record<string, () => unknown>)[name],
       timeout: -1,
     },
   );
