@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { aCluster, at } from '../../../../testing/builders';
 import { Replay } from '../../../../testing/replay';
 import { ledBy, ListedReplay } from '../../../../testing/listed-account';
+import { accountId } from '../../../base/ids';
 
 it('raises apiUnavailable only after longer than an election, and clears it', () => {
   const replay = new ListedReplay();
@@ -27,4 +28,16 @@ it('raises portsUnread, and no more, for a server that only its monitoring port 
   for (let ms = 0; ms < 30_000; ms += 2000) replay.then(ms + 100, [{ kind: 'ports', at: at(0) }], unread.poll(ms));
   expect(replay.findings).toMatchObject([{ code: 'portsUnread' }]);
   expect(replay.model.summary).toMatchObject({ mark: 'unknown', unresponsive: [] });
+});
+
+it('raises consumersUnread while an account is too large, and clears it', () => {
+  const replay = new Replay();
+  const cluster = aCluster().withServer('n1').withStream('S', ['n1'], { consumerCount: 60_000 });
+  const foundAfter = (from: number, isOversize: boolean) => {
+    const oversize = { kind: 'oversize', at: at(from), account: accountId('APP'), isOversize } as const;
+    for (let ms = from; ms < from + 90_000; ms += 2000) replay.then(ms + 100, [oversize], cluster.poll(ms));
+    return replay.findings.filter(({ code }) => code === 'consumersUnread');
+  };
+  expect(foundAfter(0, true)).toMatchObject([{ values: { consumers: 60_000, accounts: ['APP'] } }]);
+  expect(foundAfter(90_000, false)).toEqual([]);
 });
