@@ -3,6 +3,7 @@ import { act, cleanup, configure, getConfig, render } from '@testing-library/rea
 import { onTestFinished, vi } from 'vitest';
 import { makeRouter } from '../app/router';
 import { ConsoleShell } from '../app/shell/console-shell';
+import type { ConnectRequest } from '../contract/features/sign-in';
 import type { EngineDeps } from '../engine/deps';
 import { startEngine } from '../engine/start-engine';
 import { systemClock } from '../engine/system-clock';
@@ -93,6 +94,7 @@ export async function openConsole(
   cluster: ScriptedCluster,
   path: string,
   filter?: ReplyFilter,
+  settings: Partial<ConnectRequest> = {},
 ) {
   await loadEnglishMessages();
   stubBrowser();
@@ -126,7 +128,7 @@ export async function openConsole(
   const link = { delay: 0 };
   const client = new EngineClient(inProcess(deps, link), deps.build);
   const login = { urls: [], credentials: { kind: 'anonymous' }, inboxPrefix: null } as const;
-  void client.request('connect', { ...login, accountPrefix: '{account}.$JS.API' });
+  void client.request('connect', { ...login, accountPrefix: '{account}.$JS.API', ...settings });
   await pass(1000);
 
   window.history.replaceState(null, '', `#/c/${cluster.name}/${path}`);

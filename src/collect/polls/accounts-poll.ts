@@ -83,16 +83,15 @@ export class AccountsPoll {
 
   constructor(private readonly deps: AccountsPollDeps) {}
 
-  /** For the rules, which repeat it without end. `null`: it failed. */
-  async survey(): Promise<AccountList | null> {
+  /** For the rules, which repeat it without end. */
+  async survey(): Promise<Result<AccountList, PollFailure>> {
     const now = this.deps.clock.now();
-    if (this.#latest !== null && Math.abs(now - this.#latest.at) < recent) return this.#latest;
+    if (this.#latest !== null && Math.abs(now - this.#latest.at) < recent) return ok(this.#latest);
     const relaxed = (this.#latest?.accounts ?? []).filter((account) => {
       const { expires } = account;
       return fullnessOf(fullestShare(account)) === null && (typeof expires !== 'number' || expires - now > nearExpiry);
     });
-    const list = await this.poll(new Set(relaxed.map(({ id }) => id)));
-    return list.ok ? list.value : null;
+    return this.poll(new Set(relaxed.map(({ id }) => id)));
   }
 
   /** `relaxed`: the accounts whose limits may be older than usual. */

@@ -110,7 +110,7 @@ describe('accounts', () => {
   it('are not polled for the rules if a page has just polled them', async () => {
     const { accounts, survey, sent } = setUp(1);
     const shown = await accounts();
-    expect(await survey()).toBe(shown);
+    expect(await survey()).toEqual({ ok: true, value: shown });
     expect(sent('STATZ')).toBe(1);
   });
 

@@ -1,7 +1,6 @@
 import type { Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 import { defaultPollLimits, type PollLimits } from '../../domain/session/installation/poll-limits';
-import type { Reply, Transport } from '../../transport/transport';
 import type { RoundResult } from './round';
 
 /** What a poll has cost: the time in which the whole budget pays for it. */
@@ -65,26 +64,4 @@ export class PollBudget {
 export function costOfAll(budget: PollBudget, rounds: readonly Pick<RoundResult, 'bytes' | 'tookMs'>[]): PollCost {
   const bytes = rounds.reduce((sum, round) => sum + round.bytes, 0);
   return budget.costOf(bytes, Math.max(0, ...rounds.map(({ tookMs }) => tookMs)));
-}
-
-type Asker = Pick<Transport, 'request' | 'gather' | 'server'>;
-
-/** For polls with a fixed period and a bounded size: the scheduled ones make room for their replies. */
-export function chargedTo(budget: PollBudget, transport: Asker): Asker {
-  const charge = ({ payload }: Reply) => budget.charge(budget.costOf(payload.length, 0));
-  return {
-    get server() {
-      return transport.server;
-    },
-    async request(...request) {
-      const reply = await transport.request(...request);
-      if (reply.ok) charge(reply.value);
-      return reply;
-    },
-    async gather(...request) {
-      const gathered = await transport.gather(...request);
-      if (gathered.ok) gathered.value.replies.forEach(charge);
-      return gathered;
-    },
-  };
 }

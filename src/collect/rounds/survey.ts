@@ -2,7 +2,8 @@ import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { Surveyed } from '../../domain/cluster/diagnosis/rule-input';
 
 export interface SurveyDeps<Value> {
-  readonly period: DurationMs;
+  /** It may depend on the latest result. */
+  readonly period: DurationMs | ((latest: Value | undefined) => DurationMs);
   /** `null`: it failed. */
   readonly poll: () => Promise<Value | null>;
   readonly onError: (error: unknown) => void;
@@ -21,7 +22,8 @@ export class Survey<Value> {
 
   /** The latest result, unless it is too old to be evidence. If `mayPoll`, starts the next poll when that is due. */
   read(now: LocalMs, mayPoll: boolean): Surveyed<Value> | null {
-    const { period } = this.#deps;
+    const { period: wanted } = this.#deps;
+    const period = typeof wanted === 'number' ? wanted : wanted(this.#latest?.value);
     const isDue = this.#begunAt === null || Math.abs(now - this.#begunAt) >= period;
     if (mayPoll && isDue && !this.#isRunning) void this.#poll(now);
     return this.#latest !== null && Math.abs(now - this.#latest.asOf) <= 3 * period ? this.#latest : null;

@@ -2,7 +2,12 @@ import { skipToken, useQuery, type QueryKey } from '@tanstack/react-query';
 import { useMemo } from 'react';
 import type { AccountList } from '../../domain/cluster/model/account-usage';
 import type { ClientList, ClientQuery } from '../../domain/cluster/model/client-list';
-import type { Polled, PollFailure } from '../../domain/cluster/model/server-poll';
+import {
+  serverPollPeriod,
+  type Polled,
+  type PollFailure,
+  type ServerPoll,
+} from '../../domain/cluster/model/server-poll';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
 import type { CallOptions } from '../engine/engine-client';
@@ -10,7 +15,7 @@ import { useEngine } from '../engine/engine-context';
 import { asPoll, queries } from '../engine/queries';
 import { useStaleness } from '../engine/use-engine-state';
 
-const every = 5000;
+const periodOf = (poll: ServerPoll | null | undefined) => poll?.period ?? serverPollPeriod;
 
 type Ask<Value> = (signal: AbortSignal, options: CallOptions) => Promise<Result<Result<Value, PollFailure>, OpError>>;
 
@@ -29,7 +34,7 @@ export function useAccountUsage(): Polled<AccountList> {
   return usePolled(['accounts'], (signal, options) => engine.request('accounts', null, signal, options));
 }
 
-function usePolled<Value>(queryKey: QueryKey, ask: Ask<Value> | null): Polled<Value> {
+function usePolled<Value extends ServerPoll>(queryKey: QueryKey, ask: Ask<Value> | null): Polled<Value> {
   const isDisconnected = useStaleness() !== null;
   const { data } = useQuery<Polled<Value>>(
     {
@@ -38,13 +43,13 @@ function usePolled<Value>(queryKey: QueryKey, ask: Ask<Value> | null): Polled<Va
         ask === null
           ? skipToken
           : async ({ signal }) => {
-              const answer = await ask(signal, asPoll(queryKey, every));
-              if (answer.ok && answer.value.ok) return { value: answer.value.value, failure: null };
               const value = queries.getQueryData<Polled<Value>>(queryKey)?.value ?? null;
+              const answer = await ask(signal, asPoll(queryKey, periodOf(value)));
+              if (answer.ok && answer.value.ok) return { value: answer.value.value, failure: null };
               return { value, failure: answer.ok && !answer.value.ok ? answer.value.error : 'noResponse' };
             },
       // A server logs every request that it denies.
-      refetchInterval: ({ state }) => (state.data?.failure === 'notPermitted' ? false : every),
+      refetchInterval: ({ state }) => (state.data?.failure === 'notPermitted' ? false : periodOf(state.data?.value)),
       // Comparing thousands of connections costs more than rendering the visible ones.
       structuralSharing: false,
     },

@@ -1,9 +1,13 @@
 import type { ServerName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
+import type { DurationMs, LocalMs } from '../../base/time';
+
+export const serverPollPeriod: DurationMs = 5000;
 
 /** A poll that is not part of the model, because only one screen needs it. */
 export interface ServerPoll {
   readonly at: LocalMs;
+  /** Set if the poll budget does not allow `serverPollPeriod`. */
+  readonly period?: DurationMs;
   /** Known servers whose share is missing. */
   readonly unresponsive: readonly ServerName[];
 }

@@ -1,9 +1,10 @@
 import { requestOwnUser } from '../../../collect/access/own-user';
 import { askServer, type ScreenPollDeps } from '../../../collect/polls/screen-poll';
 import { UserJwtsPoll } from '../../../collect/polls/user-jwts-poll';
-import { Survey } from '../../../collect/rounds/survey';
-import { localMs, type DurationMs } from '../../../domain/base/time';
+import { Survey, type SurveyDeps } from '../../../collect/rounds/survey';
+import { localMs } from '../../../domain/base/time';
 import type { AccountSources } from '../../../domain/cluster/diagnosis/accounts/sources';
+import type { AccountList } from '../../../domain/cluster/model/account-usage';
 import { isResponding } from '../../../domain/cluster/model/presence';
 import { isPublicKey } from '../../../domain/session/access/account-route';
 import { claimsOf, isShortLived } from '../../../domain/session/access/user-keys';
@@ -16,15 +17,20 @@ import { UsageModule } from '../usage/module';
 /** Polls what the rules need to know about accounts and users. None of it passes through the recording. */
 export function createAccountSources(context: ModuleContext): AccountSources {
   const { modules, request, collector, identity, onError } = context;
-  const { polls, accounts: usage } = modules.get(UsageModule);
-  const survey = <Value>(period: DurationMs, poll: () => Promise<Value | null>) => {
+  const usage = modules.get(UsageModule);
+  const { polls } = usage;
+  const survey = <Value>(period: SurveyDeps<Value>['period'], poll: () => Promise<Value | null>) => {
     const repeated = new Survey({ period, poll, onError });
     return () => repeated.read(polls.clock.now(), collector.isVisible);
   };
   const shortLived = () => thresholdFor(request.thresholds ?? {}, 'jwt-short-lived');
   const users = new UserJwtsPoll(polls);
   // The periods are a little short, because rules read them only every 10 s.
-  const accounts = survey(29_000, () => usage.survey());
+  const accounts = survey<AccountList>(
+    // They take half of what a page may.
+    (latest) => Math.max(29_000, 2 * (latest?.period ?? 0)),
+    () => usage.surveyAccounts(),
+  );
   const userJwts = survey(59_000, () =>
     users.poll({ shortLived: shortLived(), withoutOwn: identity().expires !== null }),
   );

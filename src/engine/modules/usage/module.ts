@@ -1,7 +1,8 @@
 import { AccountsPoll, type AccountsPollDeps } from '../../../collect/polls/accounts-poll';
 import { pollClients, type ClientsPollDeps } from '../../../collect/polls/clients-poll';
-import { chargedTo } from '../../../collect/rounds/budget';
+import { Meter } from '../../../collect/rounds/meter';
 import { StreamingFinder } from '../../../collect/streaming/finder';
+import type { AccountList } from '../../../domain/cluster/model/account-usage';
 import { ok } from '../../../lib/result';
 import type { OpHandlers } from '../../serving/op-server';
 import type { EngineModule, ModuleContext } from '../../session/module';
@@ -10,12 +11,13 @@ import type { EngineModule, ModuleContext } from '../../session/module';
 export class UsageModule implements EngineModule {
   /** For requests beyond the model's. */
   readonly polls: ClientsPollDeps & AccountsPollDeps;
-  readonly accounts: AccountsPoll;
-  readonly finder = new StreamingFinder((query) => pollClients(this.polls, query));
+  readonly finder: StreamingFinder;
+  readonly #accounts: AccountsPoll;
+  readonly #accountsMeter: Meter;
 
   constructor({ transport, clock, model, identity, tenancy, collector }: ModuleContext) {
     this.polls = {
-      transport: chargedTo(collector.budget, transport),
+      transport: new Meter(collector.budget, transport),
       clock,
       model,
       rights: identity,
@@ -28,11 +30,22 @@ export class UsageModule implements EngineModule {
           ({ server }) => server?.id === id && (server.clientId ?? cid) === cid,
         ),
     };
-    this.accounts = new AccountsPoll(this.polls);
+    this.finder = new StreamingFinder((query) => {
+      const meter = new Meter(collector.budget, transport);
+      return meter.pace(() => pollClients({ ...this.polls, transport: meter }, query));
+    });
+    this.#accountsMeter = new Meter(collector.budget, transport);
+    this.#accounts = new AccountsPoll({ ...this.polls, transport: this.#accountsMeter });
+  }
+
+  /** For the rules. `null`: it failed. */
+  async surveyAccounts(): Promise<AccountList | null> {
+    const list = await this.#accountsMeter.pace(() => this.#accounts.survey());
+    return list.ok ? list.value : null;
   }
 
   readonly operations: Partial<OpHandlers> = {
     clients: async (query) => ok(await this.finder.clients(query)),
-    accounts: async () => ok(await this.accounts.poll()),
+    accounts: async () => ok(await this.#accountsMeter.pace(() => this.#accounts.poll())),
   };
 }

@@ -82,6 +82,7 @@ export default {
     },
   },
   poll: {
+    paced: 'As of {{time}}. Updated every {{period}} to stay within the poll budget.',
     stale: 'No response since {{time}}. These are the last known figures.',
     partial_one: '{{servers}} did not respond. Its connections and traffic are missing.',
     partial_other: '{{servers}} did not respond. Their connections and traffic are missing.',

@@ -76,6 +76,7 @@ export default {
     },
   },
   poll: {
+    paced: '截至 {{time}}。为不超出轮询预算，每 {{period}}更新一次。',
     stale: '自 {{time}} 起没有响应。以下是最后已知的数据。',
     partial_other: '{{servers}} 没有响应，缺少其连接和流量。',
   },
