@@ -2,7 +2,8 @@
 export default {
   gone: 'Consumer not found',
   offline: 'The servers are not running this consumer',
-  goneBody: 'No responding server reports a consumer with this name on the stream.',
+  goneBody:
+    'In the last poll, no responding server reported a consumer with this name on the stream. A new one appears here with the next poll.',
   deleted: 'This consumer was deleted',
   deletedBody:
     'The consumer was deleted after you opened this page. Its messages are still in the stream, unless Interest retention removed them.',

@@ -54,7 +54,7 @@ export default {
       'The response with all consumers is too large for these accounts: {{accounts}}. Not monitored: at least {{consumers}}.',
     risk: 'If one of these consumers stalls or loses its leader, there is no finding and no alert.',
     steps:
-      'If the servers’ max_pending is below its default of 64 MiB, raise it.\nOtherwise, spread the consumers over more servers or accounts, or delete those that are no longer used.',
+      'If the servers’ max_pending is below its default of 64 MiB, raise it: they drop Conclave as a slow consumer. It tries again within 30 minutes.\nOtherwise, spread the consumers over more servers or accounts, or delete those that are no longer used.',
     avoid: 'Do not conclude from the lack of findings that these consumers are healthy.',
   },
   portsUnread: {
