@@ -1,6 +1,6 @@
 import { AccountsPoll, type AccountsPollDeps } from '../../../collect/polls/accounts-poll';
 import { pollClients, type ClientsPollDeps } from '../../../collect/polls/clients-poll';
-import { Meter } from '../../../collect/rounds/meter';
+import { PollMeter } from '../../../collect/rounds/poll-meter';
 import { StreamingFinder } from '../../../collect/streaming/finder';
 import type { AccountList } from '../../../domain/cluster/model/account-usage';
 import { ok } from '../../../lib/result';
@@ -13,11 +13,11 @@ export class UsageModule implements EngineModule {
   readonly polls: ClientsPollDeps & AccountsPollDeps;
   readonly finder: StreamingFinder;
   readonly #accounts: AccountsPoll;
-  readonly #accountsMeter: Meter;
+  readonly #accountsMeter: PollMeter;
 
   constructor({ transport, clock, model, identity, tenancy, collector }: ModuleContext) {
     this.polls = {
-      transport: new Meter(collector.budget, transport),
+      transport: new PollMeter(collector.budget, transport),
       clock,
       model,
       rights: identity,
@@ -31,10 +31,10 @@ export class UsageModule implements EngineModule {
         ),
     };
     this.finder = new StreamingFinder((query) => {
-      const meter = new Meter(collector.budget, transport);
+      const meter = new PollMeter(collector.budget, transport);
       return meter.pace(() => pollClients({ ...this.polls, transport: meter }, query));
     });
-    this.#accountsMeter = new Meter(collector.budget, transport);
+    this.#accountsMeter = new PollMeter(collector.budget, transport);
     this.#accounts = new AccountsPoll({ ...this.polls, transport: this.#accountsMeter });
   }
 

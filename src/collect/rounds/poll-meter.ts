@@ -6,7 +6,7 @@ import type { PollBudget, PollCost } from './budget';
 type Asker = Pick<Transport, 'request' | 'gather' | 'server'>;
 
 /** Charges the replies of polls outside the schedule to the budget, so that the scheduled ones make room for them. */
-export class Meter implements Asker {
+export class PollMeter implements Asker {
   #spent: PollCost = 0;
 
   constructor(
