@@ -1,4 +1,4 @@
-import type { AccountId } from '../../domain/base/ids';
+import type { AccountId, ServerName } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import type { Ingest } from '../intake/ingest';
 import { batches } from '../rounds/batches';
@@ -117,18 +117,29 @@ export class WholeAccounts {
   }
 
   async #inTurn(priority: Priority, account: AccountId): Promise<RoundResult> {
-    const { lane, pause, round } = this.deps;
+    const { lane, round } = this.deps;
     const turns = new InTurn({
       ...this.deps,
-      schedule: async (server, ask) => {
-        if (this.sizes.bytesOf(account, server) > sizeLimits.round) await pause();
-        return lane.run(priority, ask);
-      },
+      schedule: (server, ask) =>
+        this.sizes.bytesOf(account, server) > sizeLimits.round
+          ? this.#occupy(priority, server, ask)
+          : lane.run(priority, ask),
     });
     const spec = { ...accountStreams(account, 'consumers'), request: 'consumers', deadlineMs: turnDeadline } as const;
     const result = { ...(await round(spec, turns)), tookMs: turns.workMs };
     this.note([account], result);
     return result;
+  }
+
+  /** A busy server gets more time before it counts as down, so it must have responded just before. */
+  async #occupy<Value>(priority: Priority, server: ServerName, ask: () => Promise<Value>): Promise<Value> {
+    const { lane, pause, roster } = this.deps;
+    await pause();
+    if (roster.hasMissed(server)) await pause();
+    return lane.run(priority, () => {
+      roster.busy = server;
+      return ask().finally(() => (roster.busy = null));
+    });
   }
 
   #unpaid(account: AccountId): WholeRead | null {

@@ -48,8 +48,7 @@ export class InTurn implements Pick<Transport, 'gather'> {
     if (!roster.responding().has(server)) return ok([]);
     const enough = new AbortController();
     const stopListening = roster.onUnresponsive((name) => name === server && enough.abort());
-    const begun = clock.now() + roster.allowanceOf(server);
-    roster.busy = server;
+    const begun = clock.now() + roster.roundTrips.allowanceOf(server);
     const gathered = await transport.gather(subject, forServer(body, server), {
       deadlineMs,
       gzip: true,
@@ -57,7 +56,6 @@ export class InTurn implements Pick<Transport, 'gather'> {
       ...(signal && { signal }),
       expect: roster.responders(server),
     });
-    roster.busy = null;
     stopListening();
     if (!enough.signal.aborted) this.workMs += Math.max(0, clock.now() - begun);
     if (!gathered.ok) return gathered;

@@ -30,7 +30,7 @@ export class Roster {
   readonly #known = new Map<ServerName, { version: string | null; responding: boolean; hasLeft?: true }>();
   /** Liveness rounds that each server has missed since its last reply. */
   readonly #missed = new Map<ServerName, number>();
-  readonly #roundTrips = new RoundTrips();
+  readonly roundTrips = new RoundTrips();
   /** Remaining rounds in which each new server may still join. */
   readonly #joining = new Map<ServerName, number>();
   readonly #loads = new Map<ServerName, LocalMs>();
@@ -84,7 +84,7 @@ export class Roster {
   replied(name: ServerName, tookMs: DurationMs): boolean {
     const known = this.#known.get(name);
     this.#known.set(name, { version: known?.version ?? null, responding: true });
-    this.#roundTrips.add(name, tookMs);
+    this.roundTrips.add(name, tookMs);
     this.#missed.delete(name);
     return known?.responding !== true;
   }
@@ -112,7 +112,11 @@ export class Roster {
     const hasMissed = this.#missed.has(name);
     if (hasMissed && this.#known.get(name)?.responding !== true) return 0;
     const isExcused = name === this.busy && (!isLiveness || hasMissed || this.responding().size === 1);
-    return Math.max(this.#roundTrips.allowanceOf(name), isExcused ? busyAllowance : 0);
+    return Math.max(this.roundTrips.allowanceOf(name), isExcused ? busyAllowance : 0);
+  }
+
+  hasMissed(name: ServerName): boolean {
+    return this.#missed.has(name);
   }
 
   /** All servers that may respond in a round. */
