@@ -14,8 +14,13 @@ export async function unpack(
 }
 
 async function gunzip(payload: Uint8Array, limitBytes: number): Promise<Result<Uint8Array, UnpackError>> {
-  const source = new Response(new Uint8Array(payload)).body;
-  if (!source) return err({ code: 'damaged' });
+  // Not the body of a `Response`, for which Node loads an HTTP client of 10 MiB.
+  const source = new ReadableStream<Uint8Array<ArrayBuffer>>({
+    start(controller) {
+      controller.enqueue(new Uint8Array(payload));
+      controller.close();
+    },
+  });
   try {
     const whole = await readUpTo(source.pipeThrough(new DecompressionStream('gzip')), limitBytes);
     return whole === null ? err({ code: 'tooLarge', limitBytes }) : ok(whole);

@@ -23,13 +23,14 @@ import { groupFacts } from './raft';
 export function consumerDetail(value: unknown): ReportedConsumer {
   const consumer = fields(value);
   const pins = rows(consumer, 'priority_groups', isPinned);
+  const delivered = field(consumer, 'delivered', position);
   const detail = {
     name: field(consumer, 'name', named(consumerName)),
     created: optional(consumer, 'created', timeOrNull, null),
     group: optional(consumer, 'cluster', groupFacts, null),
     config: optional(consumer, 'config', consumerConfig, null),
-    delivered: field(consumer, 'delivered', position),
-    ackFloor: field(consumer, 'ack_floor', position),
+    delivered,
+    ackFloor: keepIdentity(delivered, field(consumer, 'ack_floor', position)),
     ackPending: optional(consumer, 'num_ack_pending', counter, 0),
     redelivered: optional(consumer, 'num_redelivered', counter, 0),
     waiting: optional(consumer, 'num_waiting', counter, 0),

@@ -1,5 +1,5 @@
 import type { Count } from '../../base/count';
-import { deepEqual } from '../../base/equality';
+import { deepEqual, keepIdentity } from '../../base/equality';
 import type { AccountId, StreamName } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
 import type {
@@ -115,21 +115,24 @@ function listing(stamp: Stamp, detail: AccountDetail): StreamListing {
 }
 
 function bare(stream: ReportedStream): ReportedStream {
-  return stream.config === null && stream.consumers === null ? stream : withParts(stream, stream.state, null, null);
+  return stream.config === null && stream.consumers === null ? stream : withParts(stream, stream, null, null);
 }
 
-/** An idle replica keeps its state, which rows, balances and the inventory would otherwise each have a copy of. */
+/** An idle replica keeps its state and group, which rows, balances and the inventory would otherwise each have a copy of. */
 function reusing({ streams }: StreamListing, stream: ReportedStream): ReportedStream {
   const known = streams.get(stream.name);
-  return known && sameState(known.state, stream.state)
-    ? withParts(stream, known.state, stream.config, stream.consumers)
-    : stream;
+  if (known === undefined) return stream;
+  const state = sameState(known.state, stream.state) ? known.state : stream.state;
+  // A leader's peers have new ages each time.
+  const group =
+    known.group?.replicas === stream.group?.replicas ? keepIdentity(known.group, stream.group) : stream.group;
+  return withParts(stream, { state, group }, stream.config, stream.consumers);
 }
 
 /** Several times as fast as a spread. */
 function withParts(
-  { name, created, group, mirror, sources }: ReportedStream,
-  state: StreamState,
+  { name, created, mirror, sources }: ReportedStream,
+  { state, group }: Pick<ReportedStream, 'state' | 'group'>,
   config: ReportedStream['config'],
   consumers: ReportedStream['consumers'],
 ): ReportedStream {

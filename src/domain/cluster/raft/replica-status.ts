@@ -71,6 +71,7 @@ export function lastingLogStatus({ log, asOf }: TimedLogStatus, before: TimedLog
 export const plainStatus = {
   self: { kind: 'self' },
   leader: { kind: 'leader' },
+  complete: { kind: 'complete' },
   even: { kind: 'even' },
   unknown: { kind: 'unknown' },
 } as const;

@@ -1,5 +1,6 @@
 import { add, approximate, compare, subtract, type Count } from '../../base/count';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
+import { plainStatus } from './replica-status';
 import { alignToSamePoll } from './same-poll';
 import { storeRate, uncertainty, type StorePosition } from './store-position';
 
@@ -40,7 +41,7 @@ export function storeStatus(leader: StorePosition, replica: StorePosition, isLog
   const then = alignToSamePoll(leader, replica);
   const messages = subtract(then.leader.lastSeq, then.replica.lastSeq);
   if (compare(messages, 0) <= 0 || !isBehind(then.leader, then.replica, messages, isLogInSync))
-    return { kind: 'complete' };
+    return plainStatus.complete;
   return { kind: 'behind', messages, catchUp: catchUp(then.leader, then.replica, messages) };
 }
 
