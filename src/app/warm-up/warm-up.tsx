@@ -20,6 +20,11 @@ export async function warmUp(shell: ReactNode, signal: AbortSignal): Promise<HTM
   const router = makeRouter(() => shell, history);
   await router.load();
   if (signal.aborted) return element;
+  const rendered = new MutationObserver(() => {
+    rendered.disconnect();
+    if (!signal.aborted) layOut(element);
+  });
+  rendered.observe(element, { childList: true });
   const root = createRoot(element);
   root.render(
     <Activity mode="hidden">
@@ -30,6 +35,15 @@ export async function warmUp(shell: ReactNode, signal: AbortSignal): Promise<HTM
   );
   signal.addEventListener('abort', () => setTimeout(() => root.unmount(), cleanUpAfter));
   return element;
+}
+
+/** The browser also prepares style rules and fonts on first use. The copy is gone again before anything is painted. */
+function layOut(element: HTMLElement): void {
+  const copy = document.importNode(element, true);
+  for (const hidden of copy.children) hidden.removeAttribute('style');
+  document.body.append(copy);
+  copy.getBoundingClientRect();
+  copy.remove();
 }
 
 function sampleClient(): EngineClient {
