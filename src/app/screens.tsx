@@ -40,7 +40,11 @@ export function screen<Props extends object>(load: () => Promise<(props: Props) 
     [loaded.component] = await Promise.all([load(), loadPageMessages()]);
     return { default: loaded.component };
   };
-  const OnDemand = lazy(preload);
+  const OnDemand = lazy(async () => {
+    // Not in the task that renders, because adding the links to its many files takes as long again.
+    if ('scheduler' in window) await scheduler.postTask(() => undefined);
+    return preload();
+  });
   function Screen(props: Props) {
     // Chosen once, because a different component would lose its state.
     const [Component] = useState(() => loaded.component ?? OnDemand);

@@ -1,3 +1,4 @@
+import { Fragment, useState } from 'react';
 import * as v from 'valibot';
 import type { ClusterRow } from '../../contract/features/cluster';
 import { isDegraded } from '../../domain/cluster/diagnosis/incident';
@@ -47,6 +48,8 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
   const { onRange, ...chart } = useTrendCharts(tenant === undefined ? 'cluster' : 'account', tenant ?? '');
   const { trend, range } = chart;
   const { UnfinishedRestores } = useFlows();
+  // The first page is complete soonest in one task. Any later one would hold up a page that is in use.
+  const [Later] = useState(() => (document.querySelector('#content h1') === null ? Fragment : Deferred));
   const listed = { incidents, selected, isCurrent };
   const hasWebhook = useMay('webhookStatus');
   // A tenant learns of a meta group's trouble from the verdict.
@@ -75,12 +78,15 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
       ))}
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1 @3xl:hidden">{span}</div>
       <HistoryPanel {...chart} path={accounts.find(({ id }) => id === tenant)?.name ?? ''} />
-      <ServersPanel
-        cluster={cluster}
-        servers={servers}
-        metas={metas.filter((meta) => !troubledMetas.includes(meta))}
-        range={range}
-      />
+      <Later>
+        {' '}
+        <ServersPanel
+          cluster={cluster}
+          servers={servers}
+          metas={metas.filter((meta) => !troubledMetas.includes(meta))}
+          range={range}
+        />
+      </Later>
       <Deferred>
         <QuietLists {...listed} />
         {hasWebhook && <WebhookLine />}

@@ -9,6 +9,7 @@ import { useClusterKey } from '../../state/use-page-search';
 import { unknownText } from '../../text/format';
 import { literal } from '../../text/literal';
 import { paths, type StreamTab } from '../../text/paths';
+import { Deferred } from '../../ui/deferred';
 import { EmptyState } from '../../ui/empty-state';
 import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';
@@ -55,7 +56,11 @@ export function StreamPage({ stream: key, tab }: StreamPageProps) {
 
 const reportedTabs = {
   overview: StreamOverview,
-  consumers: ConsumersPanel,
+  consumers: (props: { readonly stream: StreamModel }) => (
+    <Deferred>
+      <ConsumersPanel {...props} />
+    </Deferred>
+  ),
   replicas: StreamReplicas,
   configuration: ConfigPanel,
 };

@@ -1,5 +1,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { TopicName, Topics } from '../../contract/contract';
+import { deepEqual } from '../../domain/base/equality';
 import type { PatchMessage } from '../../engine/protocol';
 import { trust } from './trust';
 
@@ -13,6 +14,10 @@ export interface TopicListing<Row> {
 /** The result of applying a patch. `gap`: a patch was missed and a snapshot is needed. */
 export type PatchResult = 'shown' | 'collected' | 'gap';
 
+type Fields = Readonly<Record<string, unknown>>;
+
+/** In rows. */
+const compactedFrom = 1000;
 const nothing = { rows: [], loaded: false };
 
 /**
@@ -44,11 +49,25 @@ export class RowStore<Topic extends TopicName> {
       return 'gap';
     }
     this.#seq = patch.seq;
-    for (const { handle, row } of patch.rows) this.#rows.set(handle, trust<Topics[Topic]>(row));
+    let previous: Fields = {};
+    for (const { handle, row } of patch.rows) {
+      previous = this.#rows.size < compactedFrom ? trust<Fields>(row) : compacted(trust<Fields>(row), previous);
+      this.#rows.set(handle, trust<Topics[Topic]>(previous));
+    }
     for (const handle of patch.gone) this.#rows.delete(handle);
     if (!patch.last) return 'collected';
     // Replaces the whole state instead of merging into it.
     this.listing.setState({ rows: [...this.#rows.values()], loaded: true }, true);
     return 'shown';
   }
+}
+
+/**
+ * A decoded row is a hash table with its own copy of each value. This one shares what its neighbour has too, so that a
+ * long list takes a fraction of the memory, and of the garbage collector's pauses.
+ */
+function compacted(row: Fields, neighbour: Fields): Fields {
+  const copy = { ...row };
+  for (const key in copy) if (deepEqual(copy[key], neighbour[key])) copy[key] = neighbour[key];
+  return copy;
 }

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useReducer, useState } from 'react';
 
-/** Laying out and painting this many rows takes about 30 ms on a slow machine. */
-const maxNewRows = 6;
+/** Rendering and laying out this many rows takes about 30 ms on a slow machine. */
+const maxNewRows = 4;
 
 /** The keys of the rows that are in the document. */
 class DrawnRows {

@@ -18,7 +18,9 @@ export function useLayout<Row>(
   const candidate = use(TableOriginContext).uniform;
   const uniform = useMemo(() => {
     const read = columns.find(({ id }) => id === candidate)?.value;
-    return typeof read === 'function' && new Set(rows.map(read)).size <= 1 ? candidate : undefined;
+    if (typeof read !== 'function') return undefined;
+    const first = rows[0] === undefined ? null : read(rows[0]);
+    return rows.every((row) => read(row) === first) ? candidate : undefined;
   }, [columns, rows, candidate]);
 
   // Only grows: columns would jump whenever a short-lived consumer or client comes and goes.
