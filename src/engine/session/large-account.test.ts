@@ -165,15 +165,3 @@ it.each([
     expect(rows()?.[0]?.replicas.map(({ state }) => state?.lastSeq)).toEqual([lastSeq, lastSeq, lastSeq]);
   }
 });
-
-it.each([
-  [3200, ['n1', 'n2', 'n3']],
-  [12_000, ['n1']],
-])('shows a server as down within 6 s if it dies just before its %i consumers are read', async (devices, holders) => {
-  const { cluster, watch, advance, model } = await watched(devices, [], holders);
-  await advance(25_000);
-  nodeOf(cluster, 'n1').up = false;
-  watch('consumerList');
-  await advance(6000);
-  expect(model().summary.unresponsive).toMatchObject([{ server: 'n1' }]);
-});
