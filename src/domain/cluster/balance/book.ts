@@ -30,7 +30,9 @@ export class BalanceBook {
   readonly #consumers = new Map<ConsumerKey, ConsumerLedger>();
   readonly #awaiting = new WeakMap<ConsumerLedger, ConsumerReading>();
   readonly #entered = new Map<StreamKey, EnteredConsumers>();
+  /** Always the latest: an older one would keep all the replies that it was made from in memory. */
   #model: ClusterModel | null = null;
+  #readAt = Number.NEGATIVE_INFINITY;
 
   get streamLedgers(): ReadonlyMap<StreamKey, StreamLedger> {
     return this.#streams;
@@ -43,8 +45,9 @@ export class BalanceBook {
   /** Call with every model. */
   observe(model: ClusterModel): void {
     const wait = Math.min(period.most, period.least + period.perRow * (model.streams.size + model.consumers.size));
-    if (this.#model !== null && Math.abs(model.now - this.#model.now) < wait) return;
     this.#model = model;
+    if (Math.abs(model.now - this.#readAt) < wait) return;
+    this.#readAt = model.now;
     this.version += 1;
     for (const key of this.#streams.keys()) if (!model.streams.has(key)) this.#streams.delete(key);
     for (const key of this.#entered.keys()) if (!model.consumersByStream.has(key)) this.#forgetAllBut(key, noConsumers);
