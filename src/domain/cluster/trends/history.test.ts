@@ -277,3 +277,16 @@ describe('the storage forecast', () => {
     expect(recorder.trend('server', 'n2').forecast?.kind).toBe('steady');
   });
 });
+
+it.each([
+  [100, 20_000, 5000],
+  [5000, 20_000, 15_000],
+  [5000, 90_000, 30_000],
+])('keeps %i streams that are polled every %i ms at a step of %i ms', (count, period, step) => {
+  const { model } = new TrendRecorder().run(5, busy).replay;
+  const row = model.streams.get(keyOf('A'))!;
+  const streams = new Map(Array.from({ length: count }, (_, index) => [keyOf(`S${index}`), row] as const));
+  const { history } = new TrendRecorder();
+  history.observe({ ...model, streams, periods: { streams: period, consumers: period } });
+  expect([history.stepOf('stream', 'minutes'), history.stepOf('consumer', 'minutes')]).toEqual([step, 5000]);
+});

@@ -18,6 +18,7 @@ const subjectBytes = 400;
 const longestRowStep: DurationMs = 120_000;
 const rowSteps: readonly DurationMs[] = [5000, 10_000, 15_000, 30_000, 60_000];
 
+const followsPolls = { fromRows: 5000, upTo: 30_000 } as const;
 /** How many subjects of each kind are kept for a day. */
 export const maxKept: ByKind<number> = { cluster: 1, account: 500, server: 500, stream: 100, consumer: 100 };
 
@@ -54,7 +55,7 @@ export class TrendHistory {
   /** When a sample was last due. */
   asOf = localMs(0);
   readonly #sampler = new Sampler();
-  #rowStep = trendSpans.minutes.step;
+  #rowSteps: Partial<ByKind<DurationMs>> = {};
   #trouble = noTrouble;
   #samples = 0;
 
@@ -66,7 +67,7 @@ export class TrendHistory {
   }
 
   stepOf(kind: TrendKind, range: TrendRange): DurationMs {
-    return range === 'minutes' && (kind === 'stream' || kind === 'consumer') ? this.#rowStep : trendSpans[range].step;
+    return (range === 'minutes' ? this.#rowSteps[kind] : undefined) ?? trendSpans[range].step;
   }
 
   /** Keeps its identity until the consumers of this stream are sampled from other reports. */
@@ -90,10 +91,14 @@ export class TrendHistory {
   }
 
   #sample(model: ClusterModel): void {
-    const { now, accounts, servers, streams, consumers } = model;
+    const { now, accounts, servers, streams, consumers, periods } = model;
     const [account, server] = [accounts.size, servers.size];
     const counts = { cluster: 1, account, server, stream: streams.size, consumer: consumers.size };
-    this.#rowStep = rowStepFor(byKind((kind) => Math.max(counts[kind], this.tables[kind].minutes.size)));
+    const fitting = rowStepFor(byKind((kind) => Math.max(counts[kind], this.tables[kind].minutes.size)));
+    this.#rowSteps = {
+      stream: Math.max(fitting, polledStep(streams.size, periods.streams)),
+      consumer: Math.max(fitting, polledStep(consumers.size, periods.consumers)),
+    };
     for (const kind of trendKinds)
       for (const range of trendRanges)
         this.tables[kind][range].begin(now, this.stepOf(kind, range), range === 'minutes' ? counts[kind] : 0);
@@ -145,6 +150,12 @@ function rowStepFor(counts: ByKind<number>): DurationMs {
       return sum + counts[kind] * subjectBytes + 4 * trendMetrics[kind].length * (counts[kind] * recent + long);
     }, 0);
   return rowSteps.find((step) => bytesAt(step) <= maxTrendBytes) ?? longestRowStep;
+}
+
+/** A step shorter than the polls stores the same values again, which matters only for very many. */
+function polledStep(rows: number, period: DurationMs): DurationMs {
+  if (rows < followsPolls.fromRows) return 0;
+  return rowSteps.findLast((step) => step <= Math.min(period, followsPolls.upTo)) ?? 0;
 }
 
 function worseOf(known: StreamTrouble, model: ClusterModel): StreamTrouble {
