@@ -3,7 +3,12 @@ import { join } from 'node:path';
 import type { Cancel, Clock } from '../../domain/base/clock';
 import type { StreamName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import type { BlockKey, Inventory, RememberedStream } from '../../domain/cluster/inventory/inventory';
+import {
+  streamsIn,
+  type BlockKey,
+  type Inventory,
+  type RememberedStream,
+} from '../../domain/cluster/inventory/inventory';
 import { restoreInventory, storedInventory, storeInventory } from '../../domain/cluster/inventory/stored';
 import type { InventoryStore } from '../../engine/storage/inventory-store';
 import { Serial } from '../../lib/serial';
@@ -114,10 +119,9 @@ export class FileInventoryStore implements InventoryStore {
   async #write(cluster: string, open: OpenInventory): Promise<void> {
     const { clock, warn } = this.#deps;
     const path = this.#path(cluster);
-    const stored = storeInventory(open);
-    open.notBefore = clock.now() + stored.streams.length * spacingPerStream;
+    open.notBefore = clock.now() + streamsIn(open).length * spacingPerStream;
     try {
-      await replaceFile(path, JSON.stringify(stored));
+      await replaceFile(path, storeInventory(open));
       open.isChanged = false;
       open.hasFailed = false;
     } catch (error) {

@@ -1,4 +1,4 @@
-import { open, rename, rm } from 'node:fs/promises';
+import { open, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, resolve, sep } from 'node:path';
 import { Serial } from '../../lib/serial';
 import { createFolder, fileMode, syncFolder } from './files';
@@ -6,8 +6,8 @@ import { createFolder, fileMode, syncFolder } from './files';
 /** Ends the name of a file while it is being written. The next write reuses what a killed process left. */
 export const unfinishedSuffix = '.tmp';
 
-/** `null`: the file is removed. */
-export type FileContent = string | Uint8Array | null;
+/** A long text may come in pieces. `null`: the file is removed. */
+export type FileContent = string | readonly string[] | Uint8Array | null;
 
 const writers = new Map<string, Serial>();
 
@@ -32,13 +32,13 @@ export async function replacementsDone(folder: string): Promise<void> {
   await Promise.all(inside.map(([, writer]) => writer.idle()));
 }
 
-async function write(file: string, content: string | Uint8Array): Promise<void> {
+async function write(file: string, content: NonNullable<FileContent>): Promise<void> {
   const unfinished = `${file}${unfinishedSuffix}`;
   await createFolder(dirname(file));
   const handle = await open(unfinished, 'w', fileMode);
   try {
     try {
-      await handle.writeFile(content);
+      await writeFile(handle, content);
       await handle.sync();
     } finally {
       await handle.close();

@@ -22,7 +22,7 @@ export async function replaceOrHold(path: string, content: FileContent): Promise
 /** `null`: there is no such file. */
 export async function readStateFile(path: string): Promise<{ readonly text: string; readonly at: number } | null> {
   const held = diskOf(path)?.held.get(resolve(path));
-  if (held) return held.content === null ? null : { text: Buffer.from(held.content).toString(), at: held.at };
+  if (held) return held.content === null ? null : { text: textOf(held.content), at: held.at };
   const found = await unlessMissing(Promise.all([readFile(path, 'utf8'), stat(path)]));
   return found && { text: found[0], at: found[1].mtimeMs };
 }
@@ -32,4 +32,8 @@ export async function stateFilesIn(folder: string): Promise<ReadonlySet<string>>
   const names = await readdir(folder).catch(() => []);
   const held = [...(diskOf(folder)?.held.keys() ?? [])].filter((path) => resolve(path, '..') === resolve(folder));
   return new Set([...names.map((name) => resolve(folder, name)), ...held]);
+}
+
+function textOf(content: NonNullable<FileContent>): string {
+  return content instanceof Uint8Array ? Buffer.from(content).toString() : [content].flat().join('');
 }

@@ -11,7 +11,7 @@ describe('a stored inventory', () => {
     const replay = new Replay();
     polls.forEach((poll, index) => replay.then(index * 2_000 + 500, poll));
     const { inventory } = replay.picture;
-    expect(restoreInventory(JSON.parse(JSON.stringify(storeInventory(inventory))))).toEqual(inventory);
+    expect(restoreInventory(JSON.parse(storeInventory(inventory).join('')))).toEqual(inventory);
   });
 
   test.prop([fc.anything()])('is restored as empty when corrupt, without throwing', (stored) => {
@@ -21,7 +21,7 @@ describe('a stored inventory', () => {
   it('is ignored if from another version, and invalid rows are skipped', () => {
     const replay = new Replay();
     replay.then(100, aCluster().withServers('n1').withStream('A', ['n1']).withStream('B', ['n1']).poll(0));
-    const stored = storeInventory(replay.picture.inventory);
+    const stored = JSON.parse(storeInventory(replay.picture.inventory).join('')) as { streams: unknown[] };
     expect(restoreInventory({ ...stored, version: 99 })).toEqual(emptyInventory());
     const [first, second] = stored.streams;
     const damaged = { ...stored, streams: [first, { ...(second ?? {}), lastSeen: 'yesterday' }, null] };
@@ -32,7 +32,7 @@ describe('a stored inventory', () => {
     const lastSeq = 2n ** 63n + 1n;
     const replay = new Replay();
     replay.then(100, aCluster().withServers('n1').withStream('A', ['n1'], { lastSeq }).poll(0));
-    const restored = restoreInventory(JSON.parse(JSON.stringify(storeInventory(replay.picture.inventory))));
+    const restored = restoreInventory(JSON.parse(storeInventory(replay.picture.inventory).join('')));
     expect([...(restored.blocks.get('\nAPP')?.values() ?? [])].map(({ state }) => state?.lastSeq)).toEqual([lastSeq]);
   });
 });
@@ -82,4 +82,13 @@ describe('an inventory from before a reload', () => {
     replay.then(2_100, left.poll(2_000));
     expect(replay.stream('LOCAL')).toBeUndefined();
   });
+});
+
+it.each([0, 200, 401])('stores %i streams in pieces that join to one document', (count) => {
+  let cluster = aCluster().withServers('n1');
+  for (let index = 0; index < count; index += 1) cluster = cluster.withStream(`S${index}`, ['n1']);
+  const replay = new Replay();
+  replay.then(1100, cluster.poll(0));
+  const restored = restoreInventory(JSON.parse(storeInventory(replay.picture.inventory).join('')));
+  expect(restored.blocks.get('\nAPP')?.size ?? 0).toBe(count);
 });

@@ -10,20 +10,22 @@ export const storedVersion = 1;
 /** The most recently seen streams are kept. */
 export const maxStoredStreams = 100_000;
 
-/** Plain JSON. Counters beyond 2^53 are decimal strings. */
-export interface StoredInventory {
-  readonly version: number;
-  readonly streams: readonly unknown[];
-}
+const streamsPerPiece = 200;
 
 /** Checks all but the rows. */
 export const storedInventory = v.object({ version: v.literal(storedVersion), streams: v.array(v.unknown()) });
 
-export function storeInventory(inventory: Inventory): StoredInventory {
+/** As JSON in pieces, so that a large one is not in memory several times. Counters beyond 2^53 are decimal strings. */
+export function storeInventory(inventory: Inventory): readonly string[] {
   const all = streamsIn(inventory);
   const newest =
     all.length <= maxStoredStreams ? all : all.sort((a, b) => b.lastSeen - a.lastSeen).slice(0, maxStoredStreams);
-  return { version: storedVersion, streams: newest.map(storeStream) };
+  const pieces = [`{"version":${storedVersion},"streams":[`];
+  for (let start = 0; start < newest.length; start += streamsPerPiece) {
+    const rows = newest.slice(start, start + streamsPerPiece).map((stream) => JSON.stringify(storeStream(stream)));
+    pieces.push((start === 0 ? '' : ',') + rows.join());
+  }
+  return [...pieces, ']}'];
 }
 
 /** Restores stored data, which may be from another build or corrupt. Invalid rows are skipped. */
