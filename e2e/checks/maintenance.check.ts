@@ -6,6 +6,7 @@ import { askApp, createStream } from '../../src/testing/account-api';
 import { startReceiver } from '../../src/testing/webhook-receiver';
 import { goTo, pressEnter, waitForHealthy } from '../support/console';
 import { proceedTo, step, verdict } from '../support/maintenance';
+import { startPublishers, storedIn } from '../support/numbered-traffic';
 import { startService, stopServices } from '../support/service';
 import { startWorld, type Cluster } from '../support/world';
 
@@ -82,7 +83,7 @@ for (const [scope, maintain] of Object.entries(scenes)) {
       const args = ['--webhook-file', info.outputPath('url')];
       await page.goto((await startService({ ...world.serviceOptions('admin'), args })).address);
       await waitForHealthy(page);
-      const traffic = await startPublishers(cluster);
+      const traffic = await startPublishers(cluster, Object.keys(streams));
       await maintain({ page, cluster, excused: traffic.excused });
       await proceedTo(page, 'ended');
       await expect(page.locator('[data-figure="servers"] td')).toHaveText(['5', '5']);
@@ -155,46 +156,4 @@ async function consumerOn(cluster: Cluster, server: string) {
     await askApp(cluster, `CONSUMER.DELETE.${stream}.${name}`);
   }
   throw new Error(`No consumer was placed on ${server}`);
-}
-
-/** Publishes numbered messages to each stream, and repeats each with its `Nats-Msg-Id` until it is acknowledged. */
-async function startPublishers(cluster: Cluster) {
-  const connection = await connectAs(cluster, 'app');
-  const jetStream = connection.jetstream();
-  const excused = new Set<string>();
-  const stopping = new AbortController();
-  const publish = (name: string, id: string) =>
-    jetStream.publish(name, id, { msgID: id, timeout: 500 }).then(Boolean, () => false);
-  const runs = Object.keys(streams).map(async (name) => {
-    const result = { name, sent: 0, longest: 0, longestUnnamed: 0 };
-    while (!stopping.signal.aborted) {
-      const since = Date.now();
-      let isExcused = false;
-      while (!(await publish(name, String(result.sent))) && !connection.isClosed()) {
-        isExcused ||= excused.has(name);
-        await sleep(100);
-      }
-      result.sent += 1;
-      result.longest = Math.max(result.longest, Date.now() - since);
-      if (!isExcused) result.longestUnnamed = Math.max(result.longestUnnamed, Date.now() - since);
-      await sleep(100);
-    }
-    return result;
-  });
-  const stop = () => {
-    stopping.abort();
-    return Promise.all(runs).finally(() => connection.close());
-  };
-  return { excused, stop };
-}
-
-async function storedIn(cluster: Cluster, name: string): Promise<readonly string[]> {
-  const { state } = (await askApp(cluster, `STREAM.INFO.${name}`)) as { state: { last_seq: number } };
-  const connection = await connectAs(cluster, 'app');
-  const manager = await connection.jetstreamManager();
-  const bodies: string[] = [];
-  for (let seq = 1; seq <= state.last_seq; seq += 1)
-    bodies.push((await manager.streams.getMessage(name, { seq })).string());
-  await connection.close();
-  return bodies;
 }

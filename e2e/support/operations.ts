@@ -170,6 +170,8 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     verifyReplicas: request('verifyReplicas', { streams: [stream], movesLeaders: false, resumes: null }),
     moveLeaders: request('moveLeaders', { server: null, steps: [] }),
     controlRun: request('controlRun', { id: 'none', kind: 'streamDelete', control: 'cancel' }, 'false'),
+    takeStopGrant: request('takeStopGrant', { server: 'n1', holder: '', until: 1 }),
+    returnStopGrant: request('returnStopGrant', { server: 'n1', holder: '', isCancelled: false }),
     noteMaintenance: request('noteMaintenance', { id: null, server: 'n3', search: {}, progress: { done: 1, of: 1 } }),
     // No system is connected, so the refusal is the move's own and not the role's.
     planMove: async () => {

@@ -148,6 +148,14 @@ export const parts = {
     what: 'Restarts through the pages under traffic: no message lost or doubled, no long pause, no webhook message',
     ...checks('maintenance.check'),
   },
+  'automation/gate': {
+    what: 'The example scripts under traffic; no second grant after a lag, an expiry, a dead script or a killed service',
+    ...checks('automation/gate'),
+  },
+  'automation/check': {
+    what: '`conclave check`, with and without the service, beside `nats server check` on five faults',
+    ...checks('automation/check'),
+  },
   evacuation: {
     what: 'Evacuating servers with many streams under traffic',
     ...onServers('real', 'src/commands/evacuation.real.test.ts'),

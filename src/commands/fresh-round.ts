@@ -16,7 +16,7 @@ const lookEvery: DurationMs = 100;
  * Resolves with the servers that answered the read, or with `null` if a server is still in doubt.
  */
 export async function freshRound(
-  { clock, read, model }: PipelineDeps,
+  { clock, read, model }: Pick<PipelineDeps, 'clock' | 'read' | 'model'>,
   scope: RereadScope,
 ): Promise<ReadonlySet<ServerName> | null> {
   const begun = clock.now();

@@ -4,7 +4,7 @@ import { useServers } from '../state/cluster/use-rows';
 import { useConsumers } from '../state/cluster/use-streams';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
-import { nameList } from './name-list';
+import { nameList } from '../text/name-list';
 
 const maxNamed = 12;
 

@@ -7,7 +7,7 @@ import { formatExact, formatMoment } from '../text/locale';
 import { fullName } from '../text/name-label';
 import type { Translate } from '../ui/translate';
 import type { Consequences } from './consequences';
-import { nameList } from './name-list';
+import { nameList } from '../text/name-list';
 
 /** Maximum names, fields or changes listed; the rest are counted. */
 const maxItemsShown = 12;

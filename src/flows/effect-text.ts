@@ -8,7 +8,7 @@ import type { Translate } from '../ui/translate';
 import { targetText } from '../widgets/command-text';
 import { describeAssetEffect } from './asset-effect-text';
 import type { Consequences } from './consequences';
-import { nameList } from './name-list';
+import { nameList } from '../text/name-list';
 
 /** Maximum names listed; the rest are counted. */
 const maxNamesShown = 6;

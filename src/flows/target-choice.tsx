@@ -6,7 +6,7 @@ import { Select, type Option } from '../ui/field';
 import { useTranslation, type Translate } from '../ui/translate';
 import { targetText } from '../widgets/command-text';
 import { EraseChoice, PauseChoice, PurgeChoice, ResetChoice } from './asset-choice';
-import { nameList } from './name-list';
+import { nameList } from '../text/name-list';
 import { RescueChecks } from './rescue-checks';
 
 /** A server that a command can target. */

@@ -1,6 +1,6 @@
 import { leaderOf } from '../domain/actions/preconditions/group';
 import { useMemo } from 'react';
-import { planLeaderBalance, planLeadersOff, stepOf, type LeaderPlan } from '../domain/actions/balance/leaders';
+import { planLeaderBalance, planLeadersOff, stepsOfPlan, type LeaderPlan } from '../domain/actions/balance/leaders';
 import type { SequenceStep } from '../domain/actions/balance/run-steps';
 import { preferredSince } from '../domain/actions/preconditions/min-versions';
 import type { AccountId, ServerName } from '../domain/base/ids';
@@ -40,15 +40,7 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
     const input = { servers, streams, consumers, rateOf, isReached };
     const steers = allAtLeast(servers, preferredSince);
     const plan = away === null ? planLeaderBalance(input) : planLeadersOff(input, away);
-    const metas = (cluster?.metas ?? []).filter(
-      ({ leadership }) => leadership.kind === 'led' && leadership.by === away,
-    );
-    const steps = [
-      ...plan.moves.map((move) => stepOf(move, steers)),
-      ...metas.flatMap(({ domain }): readonly SequenceStep[] =>
-        away === null ? [] : [{ command: { kind: 'metaStepDown', domain, preferred: null }, from: away }],
-      ),
-    ];
+    const steps = stepsOfPlan(plan, { servers, metas: cluster?.metas ?? [] }, away);
     const read = new Set(consumers.map(({ stream }) => stream));
     const unread = streams.filter((stream) => (stream.consumers?.count ?? 0) > 0 && !read.has(stream.key)).length;
     const concerned = [...streams, ...consumers].filter(
@@ -56,6 +48,6 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
     );
     const keys = new Set(concerned.map((one) => ('stream' in one ? one.stream : one.key)));
     const inaccessible = streams.filter((one) => keys.has(one.key) && !isReached(one)).map(({ account }) => account);
-    return { loaded, inaccessible, plan, steps, metaLeads: metas.length > 0, unread, steers };
+    return { loaded, inaccessible, plan, steps, metaLeads: steps.length > plan.moves.length, unread, steers };
   }, [away, cluster, consumers, isReached, loaded, rateOf, servers, streams]);
 }

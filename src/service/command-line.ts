@@ -1,6 +1,7 @@
 import { parseArgs } from 'node:util';
 import { defaultReadRate } from '../domain/runs/verification';
 import { err, ok, type Result } from '../lib/result';
+import { formatList } from '../text/locale';
 import { accessOptions, accessUsage } from './access/options';
 import { readPeopleCommand, type PeopleCommand } from './access/people-command';
 import type { StartFailure } from './failure';
@@ -17,6 +18,8 @@ export const usage = `Serves the Conclave console for NATS clusters, by default 
   conclave --server nats://n1:4222 --creds user.creds
   conclave --server n1 --monitor n1,n2,n3       the whole cluster without a system user
   conclave open --context prod                  print another one-time address
+  conclave check --context prod                 print the verdict and the findings
+  conclave maintenance begin|end|cancel SERVER  wait until it is safe to stop, or has caught up
   conclave verify STREAM... --context app       compare the messages of a stream's replicas
   conclave state [adopt ID] --context prod      find the state from before a rebuild; stop the service first
   conclave headers nginx|caddy --config FILE    print the security headers for static hosting
@@ -49,6 +52,16 @@ NATS Streaming, to watch it and move it to JetStream (docs/operate/service.md):
                                  With several clusters: LABEL=NAME
   --streaming-monitor NAME=URLS  the monitoring port of every server, such as http://stan-0:8222, separated by commas
   --streaming-cluster NAME=ID    its cluster ID, if several are found. With one system, NAME= is optional
+
+Checks and maintenance (docs/operate/automation.md). "check" exits with 0 good, 1 warning, 2 critical, 3 unknown;
+"maintenance" with 0 done, 2 refused, 3 timed out:
+  --service URL           the running service, with its token in --token-file FILE or CONCLAVE_TOKEN
+  --timeout TIME          default 45s for check, 15m for maintenance
+  --json                  check: print JSON
+  --accept STREAM         begin: this stream, or ACCOUNT/STREAM, and its consumers may stop; repeatable
+  --accept-all            begin: whatever needs the server may stop
+  --accept-elections      begin: leaders that cannot be moved may stay
+  --for TIME              begin: how long the grant and the mute last; default 1h
 
 Verifying replicas; exits with 0 if equal, 2 if different, 3 if not verifiable (docs/use/verify-replicas.md):
   --move-leaders          read each replica while it leads, where no consumer can, as in a work queue
@@ -111,6 +124,13 @@ const options = {
   'metrics-token-file': text,
   'move-leaders': { type: 'boolean' },
   rate: text,
+  service: text,
+  timeout: text,
+  json: { type: 'boolean' },
+  accept: { ...text, multiple: true },
+  'accept-all': { type: 'boolean' },
+  'accept-elections': { type: 'boolean' },
+  for: text,
   ...accessOptions,
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean' },
@@ -123,11 +143,34 @@ interface VerifyCommand {
   readonly streams: readonly string[];
 }
 
+const maintenanceSteps = ['begin', 'end', 'cancel'] as const;
+
+export interface MaintenanceCommand {
+  readonly kind: 'maintenance';
+  readonly step: (typeof maintenanceSteps)[number];
+  readonly server: string;
+}
+
 export interface CommandLine {
-  readonly command: 'serve' | 'open' | PeopleCommand | HeadersCommand | StateCommand | VerifyCommand;
+  readonly command:
+    | 'serve'
+    | 'open'
+    | 'check'
+    | MaintenanceCommand
+    | PeopleCommand
+    | HeadersCommand
+    | StateCommand
+    | VerifyCommand;
   readonly flags: ServiceFlags;
   readonly port: number;
 }
+
+const ownOptions: readonly { names: readonly (keyof ServiceFlags)[]; commands: readonly string[] }[] = [
+  { names: ['rate', 'move-leaders'], commands: ['verify'] },
+  { names: ['service', 'timeout'], commands: ['check', 'maintenance'] },
+  { names: ['json'], commands: ['check'] },
+  { names: ['accept', 'accept-all', 'accept-elections', 'for'], commands: ['maintenance'] },
+];
 
 const seeHelp = 'Run "conclave --help" for the options.';
 
@@ -165,21 +208,53 @@ export function readCommandLine(args: readonly string[]): Result<CommandLine, St
 
 function readCommand(words: readonly string[], flags: ServiceFlags): Result<CommandLine['command'], StartFailure> {
   const [kind, ...streams] = words;
+  const misplaced = ownOptions.find(
+    ({ names, commands }) => !commands.includes(kind ?? '') && names.some((name) => name in flags),
+  );
+  if (misplaced) {
+    const names = formatList(misplaced.names.map((name) => `--${name}`));
+    const commands = formatList(misplaced.commands.map((name) => `"conclave ${name}"`));
+    return err({
+      problem: `${names} ${misplaced.names.length > 1 ? 'belong' : 'belongs'} to ${commands}.`,
+      next: seeHelp,
+    });
+  }
+  if (flags.service !== undefined && (flags.context ?? flags.server ?? flags.monitor) !== undefined)
+    return err({
+      problem: '--service takes the place of a connection.',
+      next: 'Name one of several clusters as URL/clusters/ID.',
+    });
+  if (kind === 'maintenance') return readMaintenanceCommand(words);
   if (kind === 'verify')
     return streams.length > 0 && streams.every((name) => /^[^\s.*>/\\]+$/.test(name))
       ? ok({ kind, streams })
       : err({ problem: '"conclave verify" takes the names of streams.', next: seeHelp });
-  if ((flags.rate ?? flags['move-leaders']) !== undefined)
-    return err({ problem: '--rate and --move-leaders belong to "conclave verify".', next: seeHelp });
   const named = readPeopleCommand(words) ?? readHeadersCommand(words) ?? readStateCommand(words);
   if (named !== null) return named;
-  if (words.length === 1 && words[0] === 'open') return ok('open');
+  if (words.length === 1 && (kind === 'open' || kind === 'check')) return ok(kind);
   if (words.length > 0)
     return err({
       problem:
-        'The commands are "open", "verify", "user", "token", "state" and "headers". Name a context with --context.',
+        'The commands are "open", "check", "maintenance", "verify", "user", "token", "state" and "headers". Name a context with --context.',
       next: seeHelp,
     });
   if ((flags.role ?? flags.name ?? flags.account) === undefined) return ok('serve');
   return err({ problem: '--role, --name and --account belong to a command, such as "conclave open".', next: seeHelp });
+}
+
+function readMaintenanceCommand([, word, server, ...more]: readonly string[]): Result<
+  MaintenanceCommand,
+  StartFailure
+> {
+  const step = maintenanceSteps.find((one) => one === word);
+  if (step && server && more.length === 0) return ok({ kind: 'maintenance', step, server });
+  return err({
+    problem: '"conclave maintenance" takes "begin", "end" or "cancel", and the name of one server.',
+    next: seeHelp,
+  });
+}
+
+/** Whether these arguments mean `conclave check`, even if they are wrong. */
+export function isCheck(args: readonly string[]): boolean {
+  return parseArgs({ args: [...args], options, strict: false }).positionals[0] === 'check';
 }

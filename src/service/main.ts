@@ -7,16 +7,19 @@ import { ok, type Result } from '../lib/result';
 import { readNewPassword } from './access/password-prompt';
 import { runPeopleCommand } from './access/people-command';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
+import { checkCodes, runCheckCommand } from './check/check-command';
 import { runClusterThread, type ThreadSetup } from './clusters/cluster-thread';
-import { readCommandLine, usage, type CommandLine } from './command-line';
+import { isCheck, readCommandLine, usage, type CommandLine } from './command-line';
 import type { StartFailure } from './failure';
 import { printHeaders } from './headers-command';
+import { runMaintenanceCommand } from './maintenance/maintenance-command';
 import { keepHeapSmall } from './memory';
 import { openAddress, openCommand, stateFolderOf } from './open-address';
 import { readSetup } from './read-setup';
 import { ignoreReloadSignals, stopSignals } from './signals';
 import { startService, type RunningService } from './start-service';
 import { runStateCommand } from './state-command';
+import type { TaskContext } from './task';
 import { processTerminal as terminal } from './terminal';
 import { runVerifyCommand } from './verify-command';
 
@@ -38,7 +41,7 @@ async function runProgram(): Promise<void> {
   if (result.ok) terminal.say(result.value);
   else {
     terminal.explain(result.error);
-    process.exit(1);
+    process.exit(isCheck(process.argv.slice(2)) ? checkCodes.unknown : 1);
   }
 }
 
@@ -49,7 +52,9 @@ async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
   const { command, flags } = line;
   if (command === 'serve') return serve(line);
   if (command === 'open') return openAddress(flags, process.env);
-  if (command.kind === 'verify') return verify(command.streams, line);
+  if (command === 'check') return runTask((context) => runCheckCommand(flags, context).then(ok));
+  if (command.kind === 'maintenance') return runTask((context) => runMaintenanceCommand(command, flags, context));
+  if (command.kind === 'verify') return runTask((context) => runVerifyCommand(command.streams, flags, context));
   if (command.kind === 'headers') return printHeaders(command, flags.config ?? [], terminal.warn);
   if (command.kind === 'state') {
     const folder = stateFolderOf(flags, process.env);
@@ -58,11 +63,13 @@ async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
   return runPeopleCommand(command, flags, { readPassword: readNewPassword, note: terminal.warn });
 }
 
-/** Returns only if the options are wrong. */
-async function verify(streams: readonly string[], { flags }: CommandLine): Promise<Result<never, StartFailure>> {
+/** Exits with the task's code, and returns only if it has none. */
+async function runTask(
+  task: (context: TaskContext) => Promise<Result<number, StartFailure>>,
+): Promise<Result<never, StartFailure>> {
   const stop = new AbortController();
   for (const signal of stopSignals) process.once(signal, () => stop.abort());
-  const code = await runVerifyCommand(streams, flags, { env: process.env, terminal, signal: stop.signal });
+  const code = await task({ env: process.env, terminal, signal: stop.signal });
   if (!code.ok) return code;
   // A pipe may not have taken all of the report yet.
   await new Promise((resolve) => process.stdout.write('', resolve));

@@ -34,7 +34,7 @@ export interface Metric {
   readonly samples: readonly Sample[];
 }
 
-const streamStates: Readonly<Record<StreamHealth, string>> = {
+export const streamStates: Readonly<Record<StreamHealth, string>> = {
   healthy: 'healthy',
   catchingUp: 'catching_up',
   reduced: 'degraded',

@@ -1,26 +1,18 @@
-import { createCommands } from '../commands/create-commands';
 import { accountId, domainName, streamKey, streamName, type StreamKey } from '../domain/base/ids';
 import { defaultReadRate, verdictOf, type StreamVerification } from '../domain/runs/verification';
-import type { EngineDeps } from '../engine/deps';
 import { ActionsModule } from '../engine/modules/actions/module';
 import { VerificationModule } from '../engine/modules/verification/module';
 import type { Modules } from '../engine/session/module';
-import { memoryAuditStore } from '../engine/storage/audit-store';
-import { memoryDocumentStore } from '../engine/storage/document-store';
-import { memoryInventoryStore } from '../engine/storage/inventory-store';
-import { memoryKnownClusterStore } from '../engine/storage/known-cluster-store';
-import { systemClock } from '../engine/system-clock';
 import { err, ok, type Result } from '../lib/result';
 import { sleep } from '../lib/waiting';
 import { englishTranslator } from '../text/english';
 import { withLabel } from '../text/locale';
 import { describeComparison, describeHindrance } from '../text/verification';
-import { ClusterSession } from './cluster-session';
-import { readClusters, type ClusterSetup } from './clusters/read-clusters';
+import { readClusters } from './clusters/read-clusters';
 import type { ServiceFlags } from './command-line';
 import type { StartFailure } from './failure';
-import { serviceTransport } from './nats/service-transport';
-import type { Terminal } from './terminal';
+import { passingSession } from './passing-session';
+import type { TaskContext } from './task';
 
 const exitCodes = { equal: 0, different: 2, notVerifiable: 3 } as const;
 
@@ -28,7 +20,7 @@ const exitCodes = { equal: 0, different: 2, notVerifiable: 3 } as const;
 export async function runVerifyCommand(
   streams: readonly string[],
   flags: ServiceFlags,
-  { env, terminal, signal }: { env: NodeJS.ProcessEnv; terminal: Terminal; signal: AbortSignal },
+  { env, terminal, signal }: TaskContext,
 ): Promise<Result<number, StartFailure>> {
   const rate = Number(flags.rate ?? defaultReadRate);
   if (!(rate >= 0)) return err({ problem: '--rate must be a number of MiB a second.', next: 'Use 0 for no limit.' });
@@ -40,9 +32,7 @@ export async function runVerifyCommand(
       problem: '"conclave verify" takes one connection, without --account-context or --monitor.',
       next: "Name a user of the streams' account with --context.",
     });
-  const quiet = { ...terminal, say: () => undefined };
-  const onConnected = () => Promise.resolve();
-  const session = new ClusterSession(engineOf(setup), { ...setup, monitoring: null, terminal: quiet, onConnected });
+  const session = passingSession(setup, terminal);
   try {
     const started = await session.start();
     if (!started.ok) terminal.explain(session.explain(started.error));
@@ -61,24 +51,6 @@ export async function runVerifyCommand(
   } finally {
     session.stop();
   }
-}
-
-/** It stores nothing, so it can run beside a service. */
-function engineOf({ target }: ClusterSetup): EngineDeps {
-  return {
-    entry: 'full',
-    build: '',
-    clock: systemClock(),
-    connectTransport: serviceTransport(target, [], { remembered: [], remember: () => undefined }),
-    clusters: memoryKnownClusterStore(),
-    inventory: memoryInventoryStore(),
-    audit: memoryAuditStore(),
-    documents: memoryDocumentStore(),
-    history: null,
-    keys: null,
-    locks: null,
-    commands: () => Promise.resolve(createCommands),
-  };
 }
 
 /** Waits up to 10 s for the API of the user's account, and names its streams. */

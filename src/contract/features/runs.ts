@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { maxBulkStreams, type BulkAction } from '../../domain/actions/balance/bulk';
 import type { SequenceStep } from '../../domain/actions/balance/run-steps';
+import type { StopGrant } from '../../domain/actions/checklists/stop-grant';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import type { Run, RunStep, RunTask } from '../../domain/runs/run';
 import type { StreamVerification } from '../../domain/runs/verification';
@@ -8,7 +9,7 @@ import type { Need } from '../../domain/session/access/grants';
 import type { Result } from '../../lib/result';
 import { allows, ofAccount, ofCluster } from '../access';
 import { command, planBasis } from '../arguments/command-reader';
-import { byKind, domain, list, server, shape, stream, text, upTo, whole } from '../arguments/fields';
+import { byKind, domain, list, localTime, server, shape, stream, text, upTo, whole } from '../arguments/fields';
 import { limited } from '../arguments/reading';
 import { failed } from '../audit-rule';
 import { actionAccess, mayRun, runs } from '../command-rights';
@@ -55,6 +56,11 @@ const bulkAction = byKind<BulkAction>({
 
 /** The run's id. `taken`: someone else has started or resumed the same. */
 export type RunStart = Result<string, 'taken' | 'tooMany'>;
+
+/** `taken`: the grant is someone else's. */
+export type GrantChange = 'done' | 'taken' | 'notStored';
+
+const endOfGrantChange = (change: GrantChange) => (change === 'done' ? {} : { outcome: failed(change) });
 
 export const runsContract = {
   /** Those that are unfinished or have ended lately, or the one in the filter. */
@@ -127,6 +133,25 @@ export const runsContract = {
     }),
     value: typed<string | null>(),
     audit: 'actions',
+  }),
+  /** At most one row. */
+  'watch:stopGrant': topic<StopGrant>(ofCluster('viewer', 'read')),
+  /** It only keeps others from stopping a server. Whether the stop is safe is for the holder to check. */
+  takeStopGrant: operation({
+    access: ofOperators,
+    args: v.object({ server, holder: runId, until: localTime }),
+    value: typed<GrantChange>(),
+    audit: { entry: ({ server: name, until }) => ({ kind: 'maintenanceBegin', name, until }), end: endOfGrantChange },
+  }),
+  /** Cancelling also ends the server's mute. */
+  returnStopGrant: operation({
+    access: ofOperators,
+    args: v.object({ server, holder: runId, isCancelled: v.boolean() }),
+    value: typed<GrantChange>(),
+    audit: {
+      entry: ({ server: name, isCancelled }) => ({ kind: isCancelled ? 'maintenanceCancel' : 'maintenanceEnd', name }),
+      end: endOfGrantChange,
+    },
   }),
   /** At most one row: this engine's current or most recent evacuation. */
   'watch:evacuation': topic<EvacuationRun>(ofCluster('viewer', 'read')),

@@ -17,6 +17,8 @@ export function atMostOne<Row>(row: Row | null | undefined): TopicRows<Row> {
 export interface EngineView {
   readonly model: ClusterModel;
   readonly cluster: ClusterRow;
+  /** `false` in the first seconds, while the rules cannot have found everything yet. */
+  readonly hasJudged: boolean;
   /** Computed on demand. `null`: not known yet, which is not the same as none. */
   rows<Topic extends TopicName>(topic: Topic, filter?: TopicFilter): TopicRows<Topics[Topic]> | null;
 }
@@ -26,6 +28,7 @@ export function viewOf(model: ClusterModel, cluster: ClusterRow, sources: readon
   return {
     model,
     cluster,
+    hasJudged: sources.every(({ hasJudged = true }) => hasJudged),
     rows(topic, filter = {}) {
       const read = all.find(({ topics }) => topics?.[topic])?.topics?.[topic];
       return read ? read(model, filter) : noRows;

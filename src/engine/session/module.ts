@@ -37,6 +37,8 @@ export interface TopicSource {
   readonly topics?: TopicReaders;
   /** For the headline of every screen. */
   readonly problems?: ProblemCount | null;
+  /** Its rules have run often enough to find them. */
+  readonly hasJudged?: boolean;
 }
 
 /** Each gives its topic's rows by stable key, or `null` while they are unknown. Unchanged rows keep their identity. */

@@ -64,6 +64,7 @@ const isTrend: Record<TopicName, boolean> = {
   balances: false,
   intents: false,
   ...{ failedMessages: false, incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
+  stopGrant: false,
   ...{ audit: false, leaderships: false, evacuation: false, raftLog: false, lag: false, lagHistory: false },
   topology: false,
   runs: false,

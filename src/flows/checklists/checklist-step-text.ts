@@ -1,21 +1,13 @@
-import type {
-  Blocker,
-  ChecklistStep,
-  ChecklistStepState,
-  SelfReportedHealth,
-} from '../../domain/actions/checklists/checklist';
+import type { ChecklistStep, ChecklistStepState, SelfReportedHealth } from '../../domain/actions/checklists/checklist';
 import type { ServerName } from '../../domain/base/ids';
-import type { LameDuck, Presence, StreamModel } from '../../domain/cluster/model/cluster-model';
+import type { LameDuck, Presence } from '../../domain/cluster/model/cluster-model';
+import { describeBlocker, serverNames } from '../../text/blocker-text';
 import { formatAge } from '../../text/format';
-import { literal, shorten } from '../../text/literal';
+import { literal } from '../../text/literal';
 import { withLabel } from '../../text/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 import { describeRemaining } from '../evacuation/evacuation-text';
-import { nameList } from '../name-list';
-
-/** Maximum names listed; the rest are counted. */
-const maxNamesShown = 4;
 
 export const stepTone: Readonly<Record<ChecklistStepState, Tone>> = {
   done: 'ok',
@@ -145,53 +137,4 @@ function describeNotResponding(
   const texts = { ...name, age: formatAge(Math.max(0, now - since)) };
   if (announced !== null) return t(`checks:stop.${announced}`, texts);
   return t('checks:stop.stopped', texts);
-}
-
-/** Describes an unmet precondition. */
-function describeBlocker(t: Translate, blocker: Blocker): string {
-  switch (blocker.kind) {
-    case 'noMetaLeader':
-      return t('checks:hindrance.noMetaLeader');
-    case 'noSpareVote': {
-      const { have, need, of } = blocker.quorum;
-      return t('checks:hindrance.noSpareVote', { have: have ?? '?', need, of });
-    }
-    case 'silent':
-      return t('checks:hindrance.silent', {
-        count: blocker.servers.length,
-        servers: serverNames(t, blocker.servers),
-      });
-    case 'late':
-      return t('checks:hindrance.late', { servers: serverNames(t, blocker.servers) });
-    case 'leaving':
-      return t('checks:hindrance.leaving', {
-        count: blocker.servers.length,
-        servers: serverNames(t, blocker.servers),
-      });
-    case 'unhealthy':
-      return t('checks:hindrance.unhealthy', {
-        count: blocker.servers.length,
-        servers: serverNames(t, blocker.servers),
-        reason: shorten(literal(blocker.reason), 200),
-      });
-    case 'ghosts':
-      return t('checks:hindrance.ghosts', { count: blocker.count });
-    case 'stopped':
-    case 'notWhole':
-    case 'changing':
-    case 'unread':
-      return t(`checks:hindrance.${blocker.kind}`, {
-        count: blocker.streams.length,
-        streams: streamNames(t, blocker.streams),
-      });
-  }
-}
-
-function serverNames(t: Translate, servers: readonly ServerName[]): string {
-  return nameList(t, servers, maxNamesShown);
-}
-
-function streamNames(t: Translate, streams: readonly StreamModel[]): string {
-  const names = streams.map(({ accountName, name }) => `${accountName}/${name}`);
-  return nameList(t, names, maxNamesShown);
 }

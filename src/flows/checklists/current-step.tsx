@@ -1,5 +1,7 @@
 import { clsx } from 'clsx';
+import { startRiskOf } from '../../domain/actions/checklists/start-risk';
 import type { ServerName } from '../../domain/base/ids';
+import { useIncidents } from '../../state/cluster/use-incidents';
 import { describeFinding } from '../../text/findings/finding-text';
 import { literal } from '../../text/literal';
 import { Mark } from '../../ui/mark';
@@ -9,7 +11,6 @@ import { useNow } from '../../ui/use-now';
 import { HostStep } from './host-step';
 import { StepControls } from './step-controls';
 import type { MaintenanceState } from './use-maintenance';
-import { useStartRisk } from './use-start-risk';
 import { verdictOf } from './verdict';
 
 /** The page's one verdict, in large letters, with what to do next. */
@@ -19,7 +20,8 @@ export function CurrentStep({ state, name }: { readonly state: MaintenanceState;
   const server = literal(name ?? '');
   const task = kind === 'safe' ? 'drain' : kind === 'down' && state.current?.id === 'start' ? 'start' : null;
   const clients = state.server?.load?.connections;
-  const risk = useStartRisk(name);
+  // It locks no step, because older servers load a renewed operator JWT only by that very restart.
+  const risk = startRiskOf(useIncidents().rows, name);
   const warning = risk && state.choices.mode !== 'remove' ? describeFinding(t, risk) : null;
   const heading = kind === 'safe' && warning !== null ? 'renew' : kind;
   return (

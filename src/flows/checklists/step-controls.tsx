@@ -1,8 +1,10 @@
+import { useState } from 'react';
 import { isSameTask, phaseOfRun } from '../../domain/runs/run';
 import { controlRun, useRuns } from '../../state/actions/use-runs';
 import { useEngine } from '../../state/engine/engine-context';
 import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
+import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { MissingAccess } from '../access/missing-access';
 import { CommandButton } from '../command-button';
@@ -13,6 +15,7 @@ import { LeadersButton } from '../leaders-button';
 import { RunNotice } from '../run-notice';
 import { useLeaderPlan, type LeaderSteps } from '../use-leader-plan';
 import { useLeaderRun } from '../use-leader-run';
+import { CancelGrant } from './cancel-grant';
 import type { MaintenanceState } from './use-maintenance';
 import { useStepsInProgress } from './use-steps-in-progress';
 
@@ -23,6 +26,8 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   const away = useLeaderPlan(server?.name ?? null);
   const { agreed, start } = useLeaderRun();
   const engine = useEngine();
+  const [isUnstored, setUnstored] = useState(false);
+  const other = current?.id === 'ready' ? current.blockers.find((one) => one.kind === 'granted') : undefined;
   // Also one that was started before a reload, or by a colleague.
   const task = { kind: 'leaders', server: current?.id === 'balance' ? null : (server?.name ?? null) } as const;
   const moving = useRuns().find((run) => phaseOfRun(run) === 'active' && isSameTask(run.task, task));
@@ -43,8 +48,9 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   );
   const prepare = () =>
     carryOut(['impact', 'leaders'], async () => {
-      const [, isComplete] = await Promise.all([state.prepare(), start(server?.name ?? null, away)]);
-      return isComplete;
+      const change = await state.prepare();
+      setUnstored(change === 'notStored');
+      return change === 'done' && start(server?.name ?? null, away);
     });
   const moveLeaders = () =>
     carryOut(['leaders'], () => {
@@ -61,6 +67,8 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   const stops = impact === null ? 0 : impact.streams.length + impact.consumers.length;
   return (
     <>
+      {isUnstored && <Notice tone="warn" title={t('checks:grant.notStored')} announce />}
+      {other && <CancelGrant grant={other.grant} />}
       {agreed?.trouble && <RunNotice run={agreed} />}
       {failure && (
         <ul className="max-w-2xl">

@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { useEffect, useMemo } from 'react';
+import type { GrantChange } from '../../contract/features/runs';
 import { isPassed } from '../../domain/actions/checklists/checklist';
 import { figuresOf, readFigures, writeFigures } from '../../domain/actions/checklists/comparison';
 import {
-  areConsumersCurrent,
   areStreamsCurrent,
   maintenanceModes,
   maintenanceOf,
@@ -12,6 +12,7 @@ import {
   type MaintenanceMode,
 } from '../../domain/actions/checklists/maintenance';
 import { newestStart } from '../../domain/actions/checklists/rolling-restart';
+import { pageHolder } from '../../domain/actions/checklists/stop-grant';
 import { assetsOf, tagOf } from '../../domain/actions/checklists/stop-impact';
 import { domainName, serverName, type AccountId, type ServerName, type StreamKey } from '../../domain/base/ids';
 import { localMs, serverMs, type DurationMs } from '../../domain/base/time';
@@ -88,12 +89,10 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   const now = useNow();
   const rounds = useCluster()?.rounds ?? [];
   const { rows: consumers } = useAllConsumers();
-  const isStale =
-    useStaleness() !== null ||
-    !areStreamsCurrent(rounds, localMs(now)) ||
-    !areConsumersCurrent(consumers, seen?.servers ?? [], localMs(now));
+  const isStale = useStaleness() !== null || !areStreamsCurrent(rounds, localMs(now));
   const mutedServers = useMutedServers();
   const run = useRow('evacuation');
+  const grant = useRow('stopGrant');
   const isReached = useIsAccountReachable();
   const balance = useLeaderPlan(null);
   const lacksAccess = seen?.streams.some((stream) => stream.replicas.length > 1 && !isReached(stream)) ?? false;
@@ -117,8 +116,8 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
       since: Number.isNaN(since) ? null : serverMs(since),
       prepared: isAgreed ? { server: serverName(url.prepared), accepted: tagsIn(url.accepted) } : null,
     };
-    return { cluster, choices, ...maintenanceOf({ cluster, consumers, run, isReached }, choices) };
-  }, [seen, isStale, url, name, mode, balanceState, isAgreed, consumers, run, isReached]);
+    return { cluster, choices, ...maintenanceOf({ cluster, consumers, run, isReached, grant }, choices) };
+  }, [seen, isStale, url, name, mode, balanceState, isAgreed, consumers, run, isReached, grant]);
   const verified = derived && verifiedText(derived, derived.choices);
   useEffect(() => {
     if (verified !== null && verified !== url.verified) set({ verified });
@@ -151,15 +150,19 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
     set({ moved: [...new Set([...(led === null ? [] : moved), tagOf(stream)])].join('.') });
   }
 
-  /** Accepts what stops with the server, and mutes that. */
-  async function prepare(): Promise<void> {
-    if (server === null || impact === null) return;
-    begin();
+  /** Takes the grant, accepts what stops with the server, and mutes that. */
+  async function prepare(): Promise<GrantChange> {
+    if (server === null || impact === null) return 'notStored';
     const assets = assetsOf(impact);
     const end = localMs(Date.now() + mutePeriods[mode]);
+    const granted = await engine.request('takeStopGrant', { server: server.name, holder: pageHolder, until: end });
+    if (!granted.ok) return 'notStored';
+    if (granted.value !== 'done') return granted.value;
+    begin();
     const mute = { reason: t('checks:mute.reason'), until: end, assets };
     const { ok } = await engine.request('triage', { server: server.name, mute });
     set({ prepared: server.name, accepted: assets.map(tagOf).join('.'), until: String(end), muted: ok ? 'yes' : '' });
+    return 'done';
   }
 
   /** The engine has the last word, because anyone can withdraw a mute. */
@@ -176,7 +179,12 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
 
   async function cancel(): Promise<void> {
     // A mute that seemed to fail may have been stored after all.
-    if (url.prepared !== '') await engine.request('triage', { server: serverName(url.prepared), mute: null });
+    if (url.prepared !== '')
+      await engine.request('returnStopGrant', {
+        server: serverName(url.prepared),
+        holder: pageHolder,
+        isCancelled: true,
+      });
     await cancelRun();
     set(notBegun);
   }

@@ -3,7 +3,7 @@ import { formatDuration } from '../../text/format';
 import { literal } from '../../text/literal';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
-import { nameList } from '../name-list';
+import { nameList } from '../../text/name-list';
 import { describeChecklistStep, stepTone, type StepContext } from './checklist-step-text';
 import type { MaintenanceState } from './use-maintenance';
 

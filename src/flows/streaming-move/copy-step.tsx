@@ -15,7 +15,7 @@ import { useSharedFocus } from '../../ui/use-shared-focus';
 import { Age } from '../../widgets/age';
 import { Status } from '../../widgets/status';
 import { GuardedButton } from '../guard/guarded-button';
-import { nameList } from '../name-list';
+import { nameList } from '../../text/name-list';
 import { leftOf, sumOf } from './columns';
 import { ChannelNotices, FailureNotice, maxNamesShown } from './move-notices';
 import { describeTrouble } from './move-text';

@@ -3,7 +3,7 @@ import type { MoveFailure } from '../../state/actions/use-move';
 import { Notice } from '../../ui/notice';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
-import { nameList } from '../name-list';
+import { nameList } from '../../text/name-list';
 import { describeMoveFailure } from './move-text';
 
 export const maxNamesShown = 6;

@@ -13,7 +13,7 @@ import { joinFacts, joinSentences } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
 import { describeOutcome } from '../../widgets/command-text';
 import { describeQueryFailure } from '../client/failure-text';
-import { nameList } from '../name-list';
+import { nameList } from '../../text/name-list';
 
 const maxClientsShown = 50;
 

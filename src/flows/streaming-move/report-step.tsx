@@ -9,7 +9,7 @@ import { Panel } from '../../ui/panel';
 import { saveFile } from '../../ui/save-file';
 import { useTranslation } from '../../ui/translate';
 import { currentTime } from '../../ui/use-now';
-import { nameList } from '../name-list';
+import { nameList } from '../../text/name-list';
 import { sumOf } from './columns';
 import { maxNamesShown } from './move-notices';
 import { isProven, reportJson, reportMarkdown } from './report-files';

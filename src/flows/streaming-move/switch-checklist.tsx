@@ -4,7 +4,7 @@ import { formatAge } from '../../text/format';
 import { Mark } from '../../ui/mark';
 import type { Translate } from '../../ui/translate';
 import { useTranslation } from '../../ui/translate';
-import { nameList } from '../name-list';
+import { nameList } from '../../text/name-list';
 import { ChannelNotices, maxNamesShown } from './move-notices';
 import { describeObstacle } from './move-text';
 import { quietAfter, useReceiving } from './use-receiving';

@@ -12,7 +12,7 @@ import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { CoverageNote } from '../../widgets/coverage';
-import { overviewHeadline, type OverviewHeadline } from '../../widgets/overview-headline';
+import { overviewHeadline, type OverviewHeadline } from '../../text/overview-headline';
 
 function useHeadline(cluster: ClusterRow): OverviewHeadline {
   const { t } = useTranslation();

@@ -9,7 +9,7 @@ import { formatList, joinSentences } from '../../text/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { Age } from '../../widgets/age';
 import { triageText } from '../../widgets/findings/incident-text';
-import type { OverviewHeadline } from '../../widgets/overview-headline';
+import type { OverviewHeadline } from '../../text/overview-headline';
 import { nameInWidth } from '../../widgets/text-width';
 import type { Liveness } from '../../widgets/wall/liveness';
 import { PagedList } from './paged-list';

@@ -6,7 +6,7 @@ import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { NameScope } from '../../ui/names/name-scope';
 import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { overviewHeadline } from '../../widgets/overview-headline';
+import { overviewHeadline } from '../../text/overview-headline';
 import type { Liveness } from '../../widgets/wall/liveness';
 import type { WallPage, WallSettings } from '../../widgets/wall/wall-settings';
 import { attentionOf } from './attention';

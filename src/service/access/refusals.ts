@@ -1,3 +1,5 @@
+import { roleNeededFor, type Operation } from '../../contract/contract';
+import type { Person } from '../../domain/session/access/roles';
 import { signInHeaders, type SignInRefusal } from '../../domain/session/access/sign-in';
 import type { HttpRefusal } from './admission';
 
@@ -25,3 +27,8 @@ export const noTenants: HttpRefusal = {
   status: 403,
   text: 'This cluster cannot have tenants: its "accountPrefix" lacks {account}, so it leads all accounts to the same API.',
 };
+
+export function forbidden(person: Person, operation: Operation): string {
+  const role = roleNeededFor(operation, person);
+  return role === null ? 'This is not available within your account or scopes.' : `This needs the role ${role}.`;
+}

@@ -8,6 +8,7 @@ import type { AuditedWallChange } from '../../contract/features/routes';
 import type { Person } from '../../domain/session/access/roles';
 import type { WebhookStatus } from '../../domain/session/installation/webhook-status';
 import type { Result } from '../../lib/result';
+import type { ClusterApi } from '../api/cluster-api';
 import type { StartFailure } from '../failure';
 import type { FileCalls } from '../files/file-calls';
 import type { Metric } from '../metrics';
@@ -23,6 +24,7 @@ export interface ClusterCalls extends FileCalls {
   readonly openPage: (page: number, person: Person, build: string | null) => void;
   readonly fromPage: (page: number, data: unknown) => void;
   readonly endPage: (page: number) => void;
+  readonly api: ClusterApi['respond'];
   readonly metrics: () => readonly Metric[];
   readonly webhookStatus: () => WebhookStatus | null;
   readonly testWebhook: (person: Person) => Promise<void>;

@@ -1,5 +1,6 @@
 import type { MessagePort } from 'node:worker_threads';
 import type { DurationMs } from '../../domain/base/time';
+import { ClusterApi } from '../api/cluster-api';
 import { auditRoute } from '../audit-route';
 import { fileCalls } from '../files/file-calls';
 import type { PageLine } from '../http/page-line';
@@ -20,6 +21,7 @@ export function serveCalls(port: MessagePort, open: (service: Remote<ServiceCall
 
 function callsOf(cluster: OpenCluster, service: Remote<ServiceCalls>): ClusterCalls {
   const { holder, webhook } = cluster;
+  const api = new ClusterApi(cluster);
   const pages = new Map<number, ClusterPage | null>();
   const report = () => void service.report.asEvent(listedState(holder));
   const reporting = setInterval(report, reportEvery);
@@ -42,6 +44,7 @@ function callsOf(cluster: OpenCluster, service: Remote<ServiceCalls>): ClusterCa
       pages.get(page)?.stop();
       pages.delete(page);
     },
+    api: (...request) => api.respond(...request),
     metrics: () => metricsOf(cluster.metrics()),
     webhookStatus: () => webhook?.status ?? null,
     async testWebhook(person) {

@@ -31,6 +31,10 @@ export function concealFrom(person: Person, message: FromEngine): FromEngine | n
   return { ...message, rows: message.rows.map(({ handle, row }) => ({ handle, row: anonymousRow(message, row) })) };
 }
 
+export function incidentFor(person: Person, incident: Incident): Incident {
+  return may(person, 'clients') ? incident : anonymousIncident(incident);
+}
+
 /** Subjects, keys and the names of objects are an account's contents. */
 function withoutItem(row: unknown): AuditEntry {
   // oxlint-disable-next-line typescript/consistent-type-assertions -- a patch has the rows of its topic

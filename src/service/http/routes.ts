@@ -1,9 +1,11 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { may, roleNeededFor, type Operation } from '../../contract/contract';
-import type { Person } from '../../domain/session/access/roles';
+import { may, type Operation } from '../../contract/contract';
 import type { Admission } from '../access/admission';
 import type { Gate } from '../access/gate';
 import { holderKey } from '../access/holder';
+import { forbidden } from '../access/refusals';
+import { serveApi } from '../api/api-route';
+import { apiPath } from '../api/endpoints';
 import { filesPath } from '../files/addresses';
 import { serveFileRequest } from '../files/file-requests';
 import { frameTokensPath, serveFrameTokens, type TokensRouteDeps } from '../frames/tokens-route';
@@ -62,6 +64,7 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
 
   if (path === '/session') await serveSession(deps.gate, deps.sockets, call);
   else if (path === '/metrics') await scrape(deps, call);
+  else if (path === apiPath || path.startsWith(`${apiPath}/`)) await serveApi(deps.gate, call);
   else if (path === '/clusters') await guarded('listClusters', () => sendList(deps.clusters, response));
   else if (path === '/webhook')
     await guarded(isPost ? 'testWebhook' : 'webhookStatus', async ({ person }) => {
@@ -79,11 +82,6 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
   // The service applies the other settings itself. This one is public anyway, in a header.
   else if (path === '/config.json') sendJson(response, { embed: { origins: cluster.frameOrigins } });
   else sendFile(deps.pages, path, request, response);
-}
-
-function forbidden(person: Person, operation: Operation): string {
-  const role = roleNeededFor(operation, person);
-  return role === null ? 'This is not available within your account or scopes.' : `This needs the role ${role}.`;
 }
 
 async function scrape({ gate, clusters }: RouteDeps, call: HttpCall): Promise<void> {

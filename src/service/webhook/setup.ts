@@ -1,10 +1,9 @@
 import { validateHeaderValue } from 'node:http';
 import { webhookLevels, type WebhookLevel } from '../../domain/session/installation/webhook-status';
 import { err, ok, type Result } from '../../lib/result';
-import { decodeText } from '../../lib/unicode-text';
 import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
-import { readSmallFile } from '../nats/small-file';
+import { readSecret } from '../read-secret';
 import { webhookFormats, type WebhookFormat } from './formats';
 import type { Endpoint } from './post';
 
@@ -62,21 +61,6 @@ function readEndpoint(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<Endpo
       next: 'Give the value of the Authorization header on one line, such as "Bearer TOKEN".',
     });
   return ok({ url, authorization: authorization.value });
-}
-
-function readSecret(
-  flags: ServiceFlags,
-  flag: 'webhook-file' | 'webhook-auth-file',
-  variable: string | undefined,
-): Result<string | null, StartFailure> {
-  const path = flags[flag];
-  if (path === undefined) return ok(variable?.trim() || null);
-  const file = readSmallFile(path, 'file');
-  if (file.ok) return ok(decodeText(file.value).trim());
-  return err({
-    problem: `--${flag} does not name a readable file.`,
-    next: 'Put the secret into a regular file that this user can read, and give its path.',
-  });
 }
 
 function readLink(text: string | undefined): Result<string | null, StartFailure> {

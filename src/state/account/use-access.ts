@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { AccountId } from '../../domain/base/ids';
 import type { AccountAccessReport } from '../../contract/features/account-access';
+import { reachableAmong } from '../../domain/cluster/model/reachable';
 import type { AccountConnectionInfo } from '../../domain/session/access/account-route';
 import type { OpError } from '../../domain/session/access/errors';
 import type { AccountSignIn } from '../../domain/session/access/identity';
@@ -22,12 +23,7 @@ export function useAccountAccess(): AccountAccessReport | null {
  */
 export function useIsAccountReachable(): (of: { readonly account: AccountId }) => boolean {
   const accounts = useCluster()?.accounts;
-  return useMemo(() => {
-    const reached = new Set(
-      accounts?.flatMap(({ id, access }) => (access === 'prefix' || access === 'connection' ? [id] : [])),
-    );
-    return ({ account }) => reached.has(account);
-  }, [accounts]);
+  return useMemo(() => reachableAmong(accounts ?? []), [accounts]);
 }
 
 /** `unknown`: not loaded yet. `none`: no connection was added. */

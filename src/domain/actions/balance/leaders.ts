@@ -1,7 +1,10 @@
 import type { ServerName, StreamKey } from '../../base/ids';
+import { allAtLeast } from '../../base/version';
 import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
+import type { EvacuationCluster } from '../evacuation/evacuation';
 import { isChanging, leaderOf, successors, type ReplicatedAsset } from '../preconditions/group';
+import { preferredSince } from '../preconditions/min-versions';
 import type { SequenceStep } from './run-steps';
 
 /** A leadership transfer from one peer to another, by a step-down with a preferred leader. */
@@ -85,6 +88,21 @@ export function planLeaderBalance(input: LeaderInput): LeaderPlan {
     }
   }
   return planOf(input, moves);
+}
+
+/** The step-downs of a plan. If `away` is the meta leader, the last one is for that. */
+export function stepsOfPlan(
+  { moves }: LeaderPlan,
+  { servers, metas }: Pick<EvacuationCluster, 'servers' | 'metas'>,
+  away: ServerName | null,
+): readonly SequenceStep[] {
+  const supportsPreferred = allAtLeast(servers, preferredSince);
+  const ofMetas = metas.flatMap(({ domain, leadership }): readonly SequenceStep[] =>
+    leadership.kind === 'led' && leadership.by === away
+      ? [{ command: { kind: 'metaStepDown', domain, preferred: null }, from: away }]
+      : [],
+  );
+  return [...moves.map((move) => stepOf(move, supportsPreferred)), ...ofMetas];
 }
 
 /** The step-down for a move. Unless `supportsPreferred`, the group elects any peer. */

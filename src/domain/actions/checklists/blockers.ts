@@ -1,5 +1,12 @@
-import type { DomainName, ServerName, StreamKey } from '../../base/ids';
-import type { MetaGroup, MetaPeer, StreamModel } from '../../cluster/model/cluster-model';
+import { streamPlace, type DomainName, type ServerName, type StreamKey } from '../../base/ids';
+import type {
+  ConsumerModel,
+  MetaGroup,
+  MetaPeer,
+  ReplicaModel,
+  ServerModel,
+  StreamModel,
+} from '../../cluster/model/cluster-model';
 import { isInLameDuck, isInService, isLate } from '../../cluster/model/presence';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { readinessOf } from '../evacuation/plan';
@@ -45,20 +52,45 @@ function isPeerReady({ presence, mark }: MetaPeer, complete: boolean): boolean {
   return isInService(presence) && (!complete || mark === 'ok');
 }
 
-function streamBlockers(
-  { streams }: EvacuationCluster,
+export function streamBlockers(
+  { streams, servers }: EvacuationCluster,
   domain: DomainName,
   wanted: BlockerOptions,
 ): readonly Blocker[] {
   const found: StreamsByBlocker = { stopped: [], notWhole: [], changing: [], unread: [] };
+  const isOutdated = predatesStart(servers);
   for (const stream of streams) {
     if (stream.domain !== domain || wanted.moving?.has(stream.key) === true) continue;
     const kind = blockerKindOf(stream, wanted.complete);
     if (kind !== null) found[kind].push(stream);
+    else if (wanted.complete && stream.offline === null && stream.replicas.some(isOutdated)) found.unread.push(stream);
   }
   return (['stopped', 'notWhole', 'changing', 'unread'] as const).flatMap((kind) =>
     found[kind].length > 0 ? [{ kind, streams: found[kind] }] : [],
   );
+}
+
+/** A consumer has a Raft group of its own, which can be behind while its stream's is not. */
+export function consumerBlockers(
+  { servers }: EvacuationCluster,
+  all: readonly ConsumerModel[],
+  domain: DomainName,
+): readonly Blocker[] {
+  const isOutdated = predatesStart(servers);
+  const consumers = all.filter(
+    ({ stream, group, replicas, asOf }) =>
+      replicas.length > 1 &&
+      (group.leadership.kind !== 'led' ||
+        replicas.some(({ server, mark }) => mark !== 'ok' || isOutdated({ server, asOf }))) &&
+      streamPlace(stream).domain === domain,
+  );
+  return consumers.length > 0 ? [{ kind: 'consumers', consumers }] : [];
+}
+
+/** A server can restart between two polls. What was reported before says nothing about its new process. */
+function predatesStart(servers: readonly ServerModel[]) {
+  const starts = new Map<ServerName | null, number>(servers.map(({ name, upSince }) => [name, upSince ?? 0]));
+  return ({ server, asOf }: Pick<ReplicaModel, 'server' | 'asOf'>) => asOf !== null && asOf < (starts.get(server) ?? 0);
 }
 
 type StreamBlockerKind = 'stopped' | 'notWhole' | 'changing' | 'unread';

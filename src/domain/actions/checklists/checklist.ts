@@ -1,8 +1,9 @@
 import type { AccountId, DomainName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { Presence, StreamModel } from '../../cluster/model/cluster-model';
+import type { ConsumerModel, Presence, StreamModel } from '../../cluster/model/cluster-model';
 import type { Quorum } from '../../cluster/raft/quorum';
 import type { EvacuationVerdict } from '../evacuation/evacuation';
+import type { StopGrant } from './stop-grant';
 
 /**
  * The progress of a checklist step. Derived from the cluster for as long as that can show it, so that a page opened later
@@ -27,6 +28,10 @@ export type ChecklistStepState =
 /** A condition that must be resolved before a server is touched. */
 export type Blocker =
   | { readonly kind: 'noMetaLeader' }
+  /** Someone else may stop a server at any moment. */
+  | { readonly kind: 'granted'; readonly grant: StopGrant }
+  /** Replicated consumers without a leader, or with a replica that is not known to be in sync. */
+  | { readonly kind: 'consumers'; readonly consumers: readonly ConsumerModel[] }
   /** The meta group has exactly a quorum of responding peers. */
   | { readonly kind: 'noSpareVote'; readonly quorum: Quorum }
   /** Meta group peers that are not responding, or that the leader has not seen. */

@@ -171,7 +171,7 @@ export function isMoving({ phase }: EvacuationRow): boolean {
 }
 
 /** No longer a peer according to the meta leader, which may know it only by its id. */
-function isRemoved(name: ServerName, meta: MetaGroup | undefined): boolean {
+export function isRemoved(name: ServerName, meta: MetaGroup | undefined): boolean {
   return (
     meta?.leadership.kind === 'led' &&
     !meta.peers.some(({ server, peer }) => server === name || peer === peerIdOf(name))

@@ -6,14 +6,10 @@ import { domainName, serverName } from '../../base/ids';
 import { advanceIncidents, type Incidents } from '../../cluster/diagnosis/incident-board';
 import { isForeseen, isOver } from '../../cluster/diagnosis/planned-stop';
 import { evacuationClusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuation/evacuation';
+import { consumerBlockers } from './blockers';
 import { figuresOf, readFigures, writeFigures } from './comparison';
-import {
-  areConsumersCurrent,
-  areStreamsCurrent,
-  maintenanceModes,
-  maintenanceOf,
-  type MaintenanceChoices,
-} from './maintenance';
+import { areStreamsCurrent, maintenanceModes, maintenanceOf, type MaintenanceChoices } from './maintenance';
+import { pageHolder } from './stop-grant';
 import { assetsOf, secondFailures, tagOf } from './stop-impact';
 
 const n1 = serverName('n1');
@@ -35,8 +31,9 @@ const undecided: MaintenanceChoices = {
   verified: null,
   balance: 'open',
 };
+const grant = { server: n1, holder: pageHolder, process: '', person: null, since: at(0), until: at(60_000) };
 const of = (cluster: EvacuationCluster, choices: Partial<MaintenanceChoices> = {}, run: EvacuationRun | null = null) =>
-  maintenanceOf({ cluster, consumers: [], run, isReached: () => true }, { ...undecided, ...choices });
+  maintenanceOf({ cluster, consumers: [], run, isReached: () => true, grant }, { ...undecided, ...choices });
 const next = (...args: Parameters<typeof of>) => `${of(...args).current?.id} ${of(...args).current?.state}`;
 const first = of(seen(five));
 const assets = assetsOf(first.impact!);
@@ -95,11 +92,8 @@ describe('the maintenance of a server', () => {
       consumers: [aConsumer('C', { group })],
     });
     const consumers = [...modelOf(cluster.poll(0), 200).consumers.values()];
-    const after = (server: string) => [...modelOf(cluster.restart(server, 5000).poll(60_000), 60_200).servers.values()];
-    expect(['n1', 'n4'].map((server) => areConsumersCurrent(consumers, after(server), at(60_200)))).toEqual([
-      false,
-      true,
-    ]);
+    const after = (server: string) => evacuationClusterOf(modelOf(cluster.restart(server, 5000).poll(60_000), 60_200));
+    expect(['n1', 'n4'].map((server) => consumerBlockers(after(server), consumers, hub).length)).toEqual([1, 0]);
   });
 
   it('balances the leaders once a new process responds', () => {

@@ -2,12 +2,14 @@ import type { DomainName, ServerName } from '../../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ConsumerModel, RoundModel, ServerModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
-import { shortestPeriods } from '../../replies/observation';
 import type { EvacuationCluster, EvacuationRun } from '../evacuation/evacuation';
+import { isChanging } from '../preconditions/group';
+import { consumerBlockers } from './blockers';
 import { isPassed, lockLaterSteps, type ChecklistStep, type RestartRow } from './checklist';
 import { decommissionChecklist, evacuationSteps } from './decommission';
 import { hasRestarted, isDown, restartSteps, rollingRestart } from './rolling-restart';
 import { leadersStep, type IsAccountReachable } from './steps';
+import { isHeldBy, pageHolder, type StopGrant } from './stop-grant';
 import { areAssetsRead, assetsOf, stopImpactOf, tagOf, type StopImpact } from './stop-impact';
 
 export const maintenanceModes = ['restart', 'offline', 'remove'] as const;
@@ -37,6 +39,7 @@ export interface MaintenanceFacts {
   readonly consumers: readonly ConsumerModel[];
   readonly run: EvacuationRun | null;
   readonly isReached: IsAccountReachable;
+  readonly grant: StopGrant | null;
 }
 
 export interface Maintenance {
@@ -63,22 +66,6 @@ export function areStreamsCurrent(rounds: readonly RoundModel[], now: LocalMs): 
   );
 }
 
-/** In a large account, what a leader last said of its followers may be from before one of them was restarted. */
-export function areConsumersCurrent(
-  consumers: readonly ConsumerModel[],
-  servers: readonly ServerModel[],
-  now: LocalMs,
-): boolean {
-  const starts = new Map<ServerName | null, number>(servers.map(({ name, upSince }) => [name, upSince ?? 0]));
-  return !consumers.some(
-    ({ group, replicas, asOf }) =>
-      replicas.length > 1 &&
-      group.leadership.kind === 'led' &&
-      now - asOf > shortestPeriods.consumers &&
-      replicas.some(({ server }) => (starts.get(server) ?? 0) > asOf),
-  );
-}
-
 /** The steps of a restart, a longer absence, a removal or a rolling restart. */
 export function maintenanceOf(facts: MaintenanceFacts, choices: MaintenanceChoices): Maintenance {
   const { cluster, consumers, isReached } = facts;
@@ -92,14 +79,31 @@ export function maintenanceOf(facts: MaintenanceFacts, choices: MaintenanceChoic
   const impact = server === null || isBack ? null : stopImpactOf(cluster, consumers, server);
   const hasStopped = isBack || server === null || isDown(server);
   const verified = hasStopped && choices.verified?.server === tagOf(name ?? '') ? choices.verified.steps : [];
-  const steps = lockLaterSteps(stepsOf()).map((step): ChecklistStep => {
+  const steps = lockLaterSteps(stepsOf().map(withAllBlockers)).map((step): ChecklistStep => {
     if (cluster.link !== 'live') return { ...step, state: 'unknown' };
     return step.state === 'skipped' && verified.includes(step.id) ? { ...step, state: 'done' } : step;
   });
   return { server, order: rolling?.servers ?? [], steps, current: currentStepOf(steps), impact };
 
+  /** Adds what the streams do not show: a grant of someone else, and consumers that are behind. */
+  function withAllBlockers(step: ChecklistStep): ChecklistStep {
+    if (!('blockers' in step) || !['done', 'busy', 'blocked'].includes(step.state)) return step;
+    const { grant } = facts;
+    // The previous server of a rolling restart gives its grant back by itself.
+    const isReturning =
+      grant?.holder === pageHolder &&
+      rolling?.servers.some((one) => one.server === grant.server && one.state === 'restarted');
+    if (step.id === 'ready' && grant !== null && name !== null && !isHeldBy(grant, name, pageHolder))
+      return isReturning
+        ? { ...step, state: 'busy' }
+        : { ...step, state: 'blocked', blockers: [{ kind: 'granted', grant }, ...step.blockers] };
+    if (step.state !== 'done' || cluster.streams.some(isChanging)) return step;
+    const blockers = consumerBlockers(cluster, consumers, server?.domain ?? choices.domain);
+    return blockers.length > 0 ? { ...step, state: 'busy', blockers } : step;
+  }
+
   function stepsOf(): readonly ChecklistStep[] {
-    const agreement = impactStep(server, impact, choices);
+    const agreement = impactStep(server, impact, facts.grant, choices);
     if (name !== null && mode === 'remove')
       return decommissionChecklist(cluster, name, facts.run, (_, one) =>
         allLeadersStep(facts, one, choices),
@@ -157,12 +161,15 @@ function allLeadersStep(
 function impactStep(
   server: ServerModel | null,
   impact: StopImpact | null,
+  grant: StopGrant | null,
   { prepared }: MaintenanceChoices,
 ): ChecklistStep {
   if (server === null || impact === null || !isInService(server.presence)) return { id: 'impact', state: 'skipped' };
   if (!impact.isComplete) return { id: 'impact', state: 'unknown' };
   const isAccepted =
-    prepared?.server === server.name && assetsOf(impact).every((key) => prepared.accepted.has(tagOf(key)));
+    isHeldBy(grant, server.name, pageHolder) &&
+    prepared?.server === server.name &&
+    assetsOf(impact).every((key) => prepared.accepted.has(tagOf(key)));
   return { id: 'impact', state: isAccepted ? 'done' : 'open' };
 }
 

@@ -15,7 +15,7 @@ import {
   type RollingRestart,
 } from './checklist';
 import { selfReportedHealthOf, unhealthyAmong } from './self-reported-health';
-import { leadersStep, stopStep, type IsAccountReachable } from './steps';
+import { leadersStep, stopStep, type IsAccountReachable, type StepWithId } from './steps';
 
 /**
  * Restarts the servers of a domain one at a time, except those in `skipped`. `since` is the latest server start time
@@ -113,7 +113,11 @@ export function restartSteps(
 const persistentBlockers: readonly Blocker['kind'][] = ['silent', 'leaving', 'ghosts', 'stopped'];
 
 /** Before the next server stops, all servers must be up and all replicas in sync. */
-function healthyStep(cluster: EvacuationCluster, domain: DomainName, current: ServerModel | null): ChecklistStep {
+export function healthyStep(
+  cluster: EvacuationCluster,
+  domain: DomainName,
+  current: ServerModel | null,
+): StepWithId<'whole'> {
   if (cluster.link !== 'live') return { id: 'whole', state: 'unknown', blockers: [] };
   if (current !== null && isDown(current)) return { id: 'whole', state: 'skipped', blockers: [] };
   // Ignore the health of the server being restarted: the restart may fix it.

@@ -12,7 +12,7 @@ export function selfReportedHealthOf(servers: readonly ServerModel[]): SelfRepor
 }
 
 /** The servers that report themselves unhealthy, with the first reason given. */
-export function unhealthyAmong(servers: readonly ServerModel[]): readonly Blocker[] {
+export function unhealthyAmong(servers: readonly Pick<ServerModel, 'name' | 'health'>[]): readonly Blocker[] {
   const unhealthy = servers.filter(({ health }) => health?.ok === false);
   const reason = unhealthy[0]?.health?.errors[0]?.text ?? '';
   return unhealthy.length === 0 ? [] : [{ kind: 'unhealthy', servers: unhealthy.map(({ name }) => name), reason }];

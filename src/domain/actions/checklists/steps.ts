@@ -8,7 +8,7 @@ import type { ChecklistStep, ChecklistStepState } from './checklist';
 /** Whether the stream's account API is reachable, so that its leader can be asked to step down. */
 export type IsAccountReachable = (stream: StreamModel) => boolean;
 
-type StepWithId<Id extends ChecklistStep['id']> = Extract<ChecklistStep, { readonly id: Id }>;
+export type StepWithId<Id extends ChecklistStep['id']> = Extract<ChecklistStep, { readonly id: Id }>;
 
 /**
  * Leaders that another peer could take over. The rest go down with the server, or step down by themselves in lame duck

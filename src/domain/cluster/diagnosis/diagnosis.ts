@@ -5,7 +5,7 @@ import type { ClusterModel } from '../model/cluster-model';
 import { withoutReaders } from '../verification/readers';
 import { compareSeverity, type Finding } from './finding';
 import type { ScheduledRule } from './finding-rule';
-import { advanceTracks, findingOf, type FindingTracks } from './hysteresis';
+import { advanceTracks, findingOf, raiseAfter, type FindingTracks } from './hysteresis';
 import { IntendedParts } from './intended-parts';
 import type { Intents } from './intent';
 import { allowForLateness, latenessOf, type Lateness } from './lateness';
@@ -26,6 +26,9 @@ interface RunningRule extends ScheduledRule {
   findings: readonly Finding[];
   unlisted: number;
   ranAt: LocalMs | null;
+  runs: number;
+  /** Those of its runs for which all streams and consumers were loaded. */
+  fullRuns: number;
   /** What its latest run threw. */
   error?: string | null;
 }
@@ -55,6 +58,8 @@ export class Diagnosis {
       findings: [],
       unlisted: 0,
       ranAt: null,
+      runs: 0,
+      fullRuns: 0,
     }));
     this.#onError = onError;
   }
@@ -79,6 +84,20 @@ export class Diagnosis {
     const input = { ruleErrors: this.#rules.flatMap(({ error }) => error ?? []), ...sources, model };
     for (const running of this.#share(due, sources.model)) this.#run(running, input, lateness);
     this.#gather();
+  }
+
+  /** Every rule has had the runs that it takes to raise a finding. Until then, having none means little. */
+  get hasJudged(): boolean {
+    return this.#rules.every(
+      ({ runs, fullRuns, tracks }) =>
+        fullRuns >= raiseAfter || (runs >= raiseAfter && fullRuns > 0 && tracks.size === 0),
+    );
+  }
+
+  /** What is wrong now, but has not lasted long enough to be a finding. */
+  get suspected(): readonly Finding[] {
+    const tracks = this.#rules.flatMap((running) => [...running.tracks.values()].filter(({ raised }) => !raised));
+    return tracks.map(findingOf).sort(worstFirst);
   }
 
   /** Takes effect at once, without waiting for the rules. */
@@ -113,8 +132,10 @@ export class Diagnosis {
 
   #run(running: RunningRule, sources: Omit<RuleInput, 'isRaised'>, lateness: Lateness | null): void {
     const { rule, tracks } = running;
-    const { now } = sources.model;
+    const { now, summary } = sources.model;
     running.ranAt = now;
+    running.runs += 1;
+    if (summary.reading === null && summary.readingConsumers === null) running.fullRuns += 1;
     try {
       const results = rule({ isRaised: (id) => tracks.get(id)?.raised === true, ...sources });
       running.tracks = advanceTracks(tracks, lateness ? allowForLateness(results, tracks, lateness) : results, now);

@@ -1,5 +1,6 @@
 import { keepIdentity } from '../../../domain/base/equality';
 import { Diagnosis } from '../../../domain/cluster/diagnosis/diagnosis';
+import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import {
   countProblems,
   type CloseLossRequest,
@@ -119,6 +120,14 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     const isAwaited = this.#losses.open.size > 0 || this.sources.unrecognised !== null;
     const isChecking = problems.count === 0 && (this.#losses.isChecking || (isAwaited && problems.setAside === 0));
     this.problems = isChecking ? null : keepIdentity(this.problems, problems);
+  }
+
+  get hasJudged(): boolean {
+    return this.#diagnosis.hasJudged;
+  }
+
+  get suspected(): readonly Finding[] {
+    return this.#diagnosis.suspected;
   }
 
   get losses(): ReadonlyMap<string, Loss> {

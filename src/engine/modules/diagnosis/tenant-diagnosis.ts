@@ -35,6 +35,10 @@ export class TenantDiagnosis {
     losses: () => new Map([...this.whole.losses].filter(([, { held }]) => held.account === this.tenant.account)),
   };
 
+  get hasJudged(): boolean {
+    return this.#diagnosis.hasJudged;
+  }
+
   update(model: ClusterModel): void {
     const { account, facts } = this.tenant;
     const all = this.whole.sources;

@@ -1,16 +1,36 @@
+import type { GrantChange } from '../../../contract/features/runs';
+import { pageHolder, type StopGrant } from '../../../domain/actions/checklists/stop-grant';
 import { serverName } from '../../../domain/base/ids';
+import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { phaseOfRun, type RunTask } from '../../../domain/runs/run';
 import { ok } from '../../../lib/result';
-import type { OpHandlers } from '../../serving/op-server';
-import type { EngineModule, ModuleContext } from '../../session/module';
+import { notAvailable, type OpHandlers } from '../../serving/op-server';
+import { editorOf, type EngineModule, type ModuleContext, type TopicReaders } from '../../session/module';
 import { DiagnosisModule } from '../diagnosis/module';
 import { RunsModule } from '../runs/module';
+import { GrantBook } from './grant-book';
 
-/** A person takes the steps of a maintenance. Its page notes them here, so that anybody can continue or cancel it. */
+/** Grants one stop at a time. A page also notes its steps here, so that anybody can continue or cancel them. */
 export class MaintenanceModule implements EngineModule {
-  constructor(private readonly context: ModuleContext) {}
+  readonly #grants: GrantBook;
+
+  constructor(private readonly context: ModuleContext) {
+    this.#grants = new GrantBook(context);
+  }
+
+  readonly topics: TopicReaders = { stopGrant: () => this.#grants.rows };
 
   readonly operations: Partial<OpHandlers> = {
+    takeStopGrant: async (request, { page }) => {
+      const editor = editorOf(this.context, page);
+      const process = this.context.model().servers.get(request.server)?.id;
+      if (editor === null || process == null) return notAvailable;
+      return ok(await this.#grants.take({ ...request, process, person: editor.name, since: this.context.clock.now() }));
+    },
+    returnStopGrant: async ({ isCancelled, ...own }, { page }) => {
+      if (editorOf(this.context, page) === null) return notAvailable;
+      return ok(await (isCancelled ? this.#cancelStop(own) : this.#grants.giveBack(own)));
+    },
     noteMaintenance: ({ id, server, search, progress }, { page }) => {
       const { modules, clock, onChange } = this.context;
       const runs = modules.get(RunsModule);
@@ -28,12 +48,24 @@ export class MaintenanceModule implements EngineModule {
     },
   };
 
-  /** Ends the mute of its server, and the move of that server's leaders. */
+  update(model: ClusterModel): void {
+    this.#grants.update(model);
+  }
+
   async cancel({ search }: Extract<RunTask, { kind: 'maintenance' }>): Promise<void> {
     const server = serverName(search['prepared'] ?? '');
+    if (server !== '') await this.#cancelStop({ server, holder: pageHolder });
+  }
+
+  /** Ends the server's grant, its mute and the move of its leaders, unless they are another holder's. */
+  async #cancelStop(own: Pick<StopGrant, 'server' | 'holder'>): Promise<GrantChange> {
+    const { server } = own;
+    const change = await this.#grants.giveBack(own);
+    const [other] = this.#grants.rows?.values() ?? [];
+    if (change === 'taken' && other?.server === server) return change;
     const runs = this.context.modules.get(RunsModule);
-    if (server === '') return;
     await runs.control(runs.find({ kind: 'leaders', server })?.id ?? '', 'cancel', undefined);
     await this.context.modules.get(DiagnosisModule).planStop({ server, mute: null }, null);
+    return change === 'taken' ? 'done' : change;
   }
 }

@@ -2,7 +2,7 @@ import { clsx } from 'clsx';
 import type { ReactNode } from 'react';
 import type { ClusterRow } from '../../../contract/features/cluster';
 import { useTranslation } from '../../../ui/translate';
-import type { OverviewHeadline } from '../../../widgets/overview-headline';
+import type { OverviewHeadline } from '../../../text/overview-headline';
 import type { WallPage } from '../../../widgets/wall/wall-settings';
 
 export interface WallPageProps {

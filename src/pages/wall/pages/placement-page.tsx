@@ -2,7 +2,7 @@ import { useServers } from '../../../state/cluster/use-rows';
 import { unknownText } from '../../../text/format';
 import { joinFacts, joinSentences } from '../../../text/locale';
 import { useTranslation } from '../../../ui/translate';
-import { streamRisks } from '../../../widgets/overview-headline';
+import { streamRisks } from '../../../text/overview-headline';
 import { ServerList } from '../server-list';
 import { PageLayout, type WallPageProps } from './page-layout';
 

@@ -102,6 +102,14 @@ export default {
     streams_other: '{{count}} streams unavailable',
     meta: 'Meta group loses quorum',
   },
+  grant: {
+    ofPage: '{{server}} is in maintenance, which {{person}} began at {{time}}. Only one server at a time may be.',
+    ofScript:
+      '{{server}} is in maintenance, which a script of {{person}} began at {{time}}. Only one server at a time may be.',
+    cancel: 'Cancel that maintenance',
+    cancelWarning: 'Cancel it only if you are sure that no one is about to stop {{server}}.',
+    notStored: 'The maintenance could not be recorded, so it has not begun. Try again.',
+  },
   mute: {
     reason: 'Maintenance',
     title: '{{server}} is in maintenance',
@@ -210,6 +218,9 @@ export default {
     open: '{{server}} is still a peer of the meta group. Peers responding: {{have}} of {{of}}; quorum: {{need}}.',
   },
   hindrance: {
+    consumers_one: '{{count}} consumer has no leader, or has a replica that is not known to be in sync: {{consumers}}.',
+    consumers_other:
+      '{{count}} consumers have no leader, or have a replica that is not known to be in sync: {{consumers}}.',
     noMetaLeader: 'The meta group has no leader.',
     noSpareVote: 'The meta group has no fault tolerance left. Peers responding: {{have}} of {{of}}; quorum: {{need}}.',
     late: 'Waiting for a late response from {{servers}}.',

@@ -92,6 +92,13 @@ export default {
     streams_other: '{{count}} 个流不可用',
     meta: '元数据组失去法定人数',
   },
+  grant: {
+    ofPage: '{{server}} 正在维护，由 {{person}} 于 {{time}} 开始。同一时间只能维护一台服务器。',
+    ofScript: '{{server}} 正在维护，由 {{person}} 的脚本于 {{time}} 开始。同一时间只能维护一台服务器。',
+    cancel: '取消该维护',
+    cancelWarning: '仅在确定无人即将停止 {{server}} 时才取消。',
+    notStored: '无法记录此次维护，因此尚未开始。请重试。',
+  },
   mute: {
     reason: '维护',
     title: '{{server}} 正在维护',
@@ -191,6 +198,7 @@ export default {
     open: '{{server}} 仍是元数据组的对等节点。有响应的对等节点：{{have}}/{{of}}；法定人数：{{need}}。',
   },
   hindrance: {
+    consumers_other: '{{count}} 个消费者没有领导者，或有副本尚未确认同步：{{consumers}}。',
     noMetaLeader: '元数据组没有领导者。',
     noSpareVote: '元数据组已无容错能力。有响应的对等节点：{{have}}/{{of}}；法定人数：{{need}}。',
     late: '正在等待 {{servers}} 迟到的响应。',

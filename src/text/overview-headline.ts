@@ -4,13 +4,14 @@ import { isDegraded, type ProblemCount } from '../domain/cluster/diagnosis/incid
 import type { AccountModel, HealthMark, MetaGroup } from '../domain/cluster/model/cluster-model';
 import type { LoadProgress, Summary } from '../domain/cluster/model/summary';
 import type { Leadership } from '../domain/cluster/raft/leadership';
-import { formatAge, formatShare } from '../text/format';
-import { literal } from '../text/literal';
-import { formatList, formatNumber, joinSentences, type ListKind } from '../text/locale';
-import type { Translate } from '../ui/translate';
+import { formatAge, formatShare } from './format';
+import { literal } from './literal';
+import { formatList, formatNumber, joinSentences, type ListKind } from './locale';
+import type { Translate } from './translator';
 
 /** The overview's first line: what is wrong and what the next failure would cost. */
 export interface OverviewHeadline {
+  readonly code: keyof typeof marks;
   /** One word. */
   readonly verdict: string;
   readonly mark: HealthMark;
@@ -37,7 +38,11 @@ export interface OverviewHeadlineInput {
  */
 export function overviewHeadline(t: Translate, input: OverviewHeadlineInput): OverviewHeadline {
   const { stale, summary } = input;
-  const worded = (verdict: keyof typeof marks) => ({ verdict: t(`overview:verdict.${verdict}`), mark: marks[verdict] });
+  const worded = (verdict: keyof typeof marks) => ({
+    code: verdict,
+    verdict: t(`overview:verdict.${verdict}`),
+    mark: marks[verdict],
+  });
   if (stale !== null)
     return {
       ...worded('unknown'),

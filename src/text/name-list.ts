@@ -1,6 +1,6 @@
-import { literal } from '../text/literal';
-import { formatList, formatNumber, type ListKind } from '../text/locale';
-import type { Translate } from '../ui/translate';
+import { literal } from './literal';
+import { formatList, formatNumber, type ListKind } from './locale';
+import type { Translate } from './translator';
 
 /** Lists the first `max` names and counts the rest: `n1, n2 and 3 more`. */
 export function nameList(t: Translate, names: readonly string[], max: number, kind: ListKind = 'and'): string {

@@ -1,0 +1,163 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { createInterface } from 'node:readline';
+import { expect, test } from '@playwright/test';
+import { startCluster } from '../../../scripts/cluster/cluster.mjs';
+import { realisticName, realisticServers } from '../../../scripts/demo/realistic.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { serviceProgram } from '../../../scripts/setup/build.mjs';
+import { askApp } from '../../../src/testing/account-api';
+import { startReceiver } from '../../../src/testing/webhook-receiver';
+import { goTo, waitForHealthy } from '../../support/console';
+import { proceedTo, verdict } from '../../support/maintenance';
+import { startCountedTraffic } from '../../support/numbered-traffic';
+import { afterServices, clientUrl, stopServices } from '../../support/service';
+import { startWorld, type Cluster } from '../../support/world';
+import { serveForScripts } from './scripted-service';
+
+const patient = { timeout: 60_000 };
+
+test.afterEach(() => stopServices());
+
+/** Runs an example as it is. Its `ssh` and `kubectl` only ask for a restart and return, as `--no-block` would. */
+async function runExample(words: readonly string[], env: object, restart: (server: string) => Promise<void>) {
+  const info = test.info();
+  const programs = {
+    conclave: `exec '${process.execPath}' '${serviceProgram}' "$@" 2>&1`,
+    ssh: 'echo "restart $1"',
+    kubectl: 'if [ "$1" = get ]; then echo 3; else echo "restart $3"; fi',
+  };
+  for (const [name, line] of Object.entries(programs))
+    writeFileSync(info.outputPath(name), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
+  const PATH = `${info.outputDir}:${process.env['PATH']}`;
+  const script = spawn('sh', words, { cwd: 'docs/operate/examples', env: { ...env, PATH } });
+  const exit = once(script, 'close');
+  for await (const line of createInterface(script.stdout)) {
+    console.log(line);
+    if (line.startsWith('restart ')) await restart(line.slice('restart '.length));
+  }
+  expect((await exit)[0]).toBe(0);
+}
+
+async function serveWithWebhook(cluster: Cluster, accounts = [cluster.logins.app]) {
+  const receiver = await startReceiver();
+  afterServices(receiver.close);
+  const file = test.info().outputPath('url');
+  writeFileSync(file, receiver.url);
+  const served = await serveForScripts(cluster, { accounts, args: ['--webhook-file', file] });
+  return { ...served, receiver, env: { ...served.env, SERVICE: served.service.url } };
+}
+
+test('the shell example upgrades five servers under traffic', async () => {
+  const binary = test.info().outputPath('nats-server');
+  symlinkSync((await ensureNatsServer({ line: '2.14' })).path, binary);
+  const cluster = await startCluster({ binary });
+  afterServices(() => cluster.dispose());
+  await cluster.waitUntilHealthy();
+  const expectEachOnce = await startCountedTraffic(cluster, { A: 3, B: 3, C: 3, WIDE: 5, PAIR: 2, LONE: 1 });
+  await askApp(cluster, 'CONSUMER.CREATE.WIDE.reader', { stream_name: 'WIDE', config: { durable_name: 'reader' } });
+  const { env, receiver, conclave } = await serveWithWebhook(cluster);
+  const names = cluster.servers.map(({ name }) => name);
+  rmSync(binary);
+  symlinkSync((await ensureNatsServer({ line: '2.15' })).path, binary);
+
+  await runExample(
+    ['rolling-upgrade.sh', ...names],
+    { ...env, ACCEPT: '--accept PAIR --accept APP/LONE' },
+    async (name) => {
+      await cluster.stop(name);
+      // Long enough for an incident.
+      await expect.poll(async () => (await conclave('check')).output, patient).toContain('(muted)');
+      await cluster.start(name);
+    },
+  );
+
+  for (const name of names) expect((await cluster.monitor(name, '/varz')).version).toMatch(/^2\.15/);
+  await expectEachOnce();
+  expect(receiver.requests.map(({ body }) => body)).toEqual([]);
+  await cluster.kill('n5');
+  await expect.poll(() => receiver.requests.length, patient).toBeGreaterThan(0);
+});
+
+test('two scripts for a StatefulSet take turns, on 2.10 and without a user of the account', async () => {
+  const { cluster, dispose } = await startWorld({ isRealistic: true, traffic: true, line: '2.10' });
+  afterServices(dispose);
+  const expectEachOnce = await startCountedTraffic(cluster, { A: 3 });
+  const { env, receiver, conclave } = await serveWithWebhook(cluster, []);
+  const events: string[] = [];
+  const restart = async (name: string) => {
+    events.push('stop');
+    await cluster.restart(name);
+    events.push('start');
+  };
+  const refusal = await conclave(`maintenance begin ${realisticServers[0]} --accept-all`);
+  expect(refusal).toEqual({ code: 2, output: expect.stringContaining('--accept-elections') });
+
+  const script = () =>
+    runExample(
+      ['statefulset-upgrade.sh', realisticName],
+      { ...env, ACCEPT: '--accept-all --accept-elections' },
+      restart,
+    );
+  await Promise.all([script(), script()]);
+
+  expect(events.join('')).toBe('stopstart'.repeat(6));
+  await expectEachOnce();
+  expect(receiver.requests.map(({ body }) => body)).toEqual([]);
+});
+
+test('no second server is released', async ({ page }) => {
+  const { cluster, dispose } = await startWorld({ fill: false, separateRoutes: true });
+  afterServices(dispose);
+  const expectEachOnce = await startCountedTraffic(cluster, { A: 3, WIDE: 5 });
+  const { service, conclave } = await serveForScripts(cluster, { urls: [clientUrl(cluster.server('n5'))] });
+  const succeeds = async (words: string) => expect(await conclave(`maintenance ${words}`)).toMatchObject({ code: 0 });
+  const waits = async (words: string, reason: string, seconds = 8) =>
+    expect(await conclave(`maintenance ${words} --timeout ${seconds}`)).toEqual({
+      code: 3,
+      output: expect.stringContaining(reason),
+    });
+  await page.goto(service.address);
+  await waitForHealthy(page);
+
+  await test.step('after a script has ended between begin and end', async () => {
+    await succeeds('begin n1');
+    await Promise.all([
+      waits('begin n2', 'n1 is in maintenance'),
+      waits('begin n1', 'n1 is in maintenance'),
+      waits('end n1', 'has not restarted'),
+    ]);
+    await goTo(page, 'servers/n2/maintenance');
+    await expect(verdict(page)).toContainText('n1 is in maintenance, which a script of deploy began');
+  });
+  await test.step('after the service was killed', async () => {
+    await service.stop('SIGKILL');
+    await Promise.all([waits('begin n2', 'n1 is in maintenance', 35), service.start()]);
+    await succeeds('cancel n1');
+  });
+  await test.step('while a page has the grant', async () => {
+    await proceedTo(page, 'safe');
+    await waits('begin n3', 'n2 is in maintenance');
+    await page.getByRole('button', { name: 'Cancel', exact: true }).click();
+  });
+  await test.step('after a grant has expired while its server is away', async () => {
+    await succeeds('begin n1 --for 10s');
+    await cluster.kill('n1');
+    await waits('begin n2', 'n1 is in maintenance', 15);
+    await waits('begin n2', 'n1 is in maintenance', 4);
+    await cluster.start('n1');
+    await succeeds('end n1');
+  });
+  await test.step('while a replica lags', async () => {
+    const leader = async () =>
+      ((await askApp(cluster, 'STREAM.INFO.WIDE')) as { cluster: { leader: string } }).cluster.leader;
+    await askApp(cluster, 'STREAM.LEADER.STEPDOWN.WIDE', { placement: { preferred: 'n3' } }).catch(() => undefined);
+    await expect.poll(leader, patient).toBe('n3');
+    cluster.holdRoute('n3', 'n4');
+    await waits('begin n1', 'WIDE', 6);
+    cluster.releaseRoute('n3', 'n4');
+    await succeeds('begin n1');
+  });
+  await expectEachOnce();
+});

@@ -1,0 +1,54 @@
+import type {
+  ClusterModel,
+  ConsumerModel,
+  MetaGroup,
+  ServerModel,
+  StreamModel,
+} from '../../cluster/model/cluster-model';
+import { isInService, isLate, isNotResponding } from '../../cluster/model/presence';
+import { evacuationClusterOf, type EvacuationCluster } from '../evacuation/evacuation';
+import { consumerBlockers, streamBlockers } from './blockers';
+import type { Blocker } from './checklist';
+import { isRemoved } from './decommission';
+import { areStreamsCurrent } from './maintenance';
+import { unhealthyAmong } from './self-reported-health';
+import { pageHolder, type StopGrant } from './stop-grant';
+
+/** What a server still lacks after a start. Empty once it has caught up. */
+export function recoveryBlockers(
+  cluster: EvacuationCluster,
+  consumers: readonly ConsumerModel[],
+  { name, domain, presence, health, jetstream }: ServerModel,
+): readonly Blocker[] {
+  const meta = cluster.metas.find((one) => one.domain === domain);
+  const silent = [{ kind: 'silent', servers: [name] }] as const;
+  if (!isInService(presence) || isLate(presence)) return silent;
+  if (meta?.leadership.kind !== 'led') return [{ kind: 'noMetaLeader' }];
+  if (jetstream !== false && meta.peers.find(({ server }) => server === name)?.mark !== 'ok') return silent;
+  const isHere = ({ replicas }: StreamModel | ConsumerModel) => replicas.some(({ server }) => server === name);
+  return [
+    ...streamBlockers({ ...cluster, streams: cluster.streams.filter(isHere) }, domain, { complete: true }),
+    ...consumerBlockers(cluster, consumers.filter(isHere), domain),
+    ...unhealthyAmong([{ name, health }]),
+  ];
+}
+
+/**
+ * Whether a grant ends without being asked to. That of a page ends with the restart. A script may restart its server twice,
+ * so its grant has to expire. Neither ends while the server is away or behind.
+ */
+export function hasLapsed(grant: StopGrant, model: ClusterModel): boolean {
+  if (!isPictureCurrent(model)) return false;
+  const metas = [...model.metas.values()];
+  const server = model.servers.get(grant.server);
+  const isOwn = ({ domain }: MetaGroup) => server === undefined || server.domain === domain;
+  if (server === undefined || isNotResponding(server.presence))
+    return metas.some(isOwn) && metas.filter(isOwn).every((meta) => isRemoved(grant.server, meta));
+  const isDue = model.now >= grant.until || (grant.holder === pageHolder && server.id !== grant.process);
+  return isDue && recoveryBlockers(evacuationClusterOf(model), [...model.consumers.values()], server).length === 0;
+}
+
+export function isPictureCurrent({ link, rounds, now, summary }: ClusterModel): boolean {
+  const isLoaded = summary.reading === null && summary.readingConsumers === null;
+  return link === 'live' && isLoaded && areStreamsCurrent([...rounds.values()], now);
+}

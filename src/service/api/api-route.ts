@@ -1,0 +1,41 @@
+import { buffer } from 'node:stream/consumers';
+import { may } from '../../contract/contract';
+import type { Gate } from '../access/gate';
+import { forbidden, noTenants } from '../access/refusals';
+import type { HttpCall } from '../http/place';
+import { sendJson } from '../http/reply';
+import { apiError, type ApiResponse } from './endpoint';
+import { apiPath, endpoints } from './endpoints';
+import { jsonIn } from './json-in';
+import { openApiDocument } from './openapi';
+
+const maxBodyBytes = 64 * 1024;
+
+export async function serveApi(gate: Gate, call: HttpCall): Promise<void> {
+  const { status, body } = await respond(gate, call);
+  if (status === 429 || status === 503) call.response.setHeader('Retry-After', '1');
+  if (status === 401) call.response.setHeader('WWW-Authenticate', 'Bearer');
+  sendJson(call.response, body, status);
+}
+
+async function respond(gate: Gate, call: HttpCall): Promise<ApiResponse> {
+  const { request, response, target, cluster } = call;
+  const path = target.pathname.slice(apiPath.length);
+  // Like the pages, it holds no data.
+  if (path === '/openapi.json') return { status: 200, body: openApiDocument() };
+  const asked = endpoints.get(path);
+  if (asked === undefined) return apiError(404, `There is no such endpoint. See ${apiPath}/openapi.json.`);
+  if (request.method !== asked.method) {
+    response.setHeader('Allow', asked.method);
+    return apiError(405, `Use ${asked.method}.`);
+  }
+  const admitted = await gate.admit(request, call);
+  if (!admitted.ok) return apiError(admitted.error.status, admitted.error.text);
+  const { person } = admitted.value;
+  if (!may(person, asked.needs)) return apiError(403, forbidden(person, asked.needs));
+  if (person.account !== undefined && cluster.hasSharedPrefix) return apiError(403, noTenants.text);
+  if (asked.method === 'GET') return cluster.calls.api(person, path, Object.fromEntries(target.searchParams));
+  if (!(Number(request.headers['content-length'] ?? Infinity) <= maxBodyBytes))
+    return apiError(413, `The body needs a Content-Length of at most ${String(maxBodyBytes)} bytes.`);
+  return cluster.calls.api(person, path, jsonIn(await buffer(request)));
+}

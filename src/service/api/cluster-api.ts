@@ -1,0 +1,40 @@
+import { may } from '../../contract/contract';
+import type { Rate } from '../../contract/limits';
+import type { Person } from '../../domain/session/access/roles';
+import { tenantOf } from '../../engine/tenant/tenants';
+import { invariant } from '../../lib/invariant';
+import { englishTranslator } from '../../text/english';
+import type { OpenCluster } from '../clusters/open-cluster';
+import { Allowance } from '../guard/allowance';
+import { MaintenanceGate } from '../maintenance/maintenance-gate';
+import { apiError, type ApiResponse } from './endpoint';
+import { endpoints } from './endpoints';
+
+/** Of everyone but tenants, who have their own limits. Each page of a list sorts its rows. */
+const readRate: Rate = { burst: 500, perSecond: 50 };
+
+/** Responds to the requests that the service has admitted. Reads come from the model, and cost the servers nothing. */
+export class ClusterApi {
+  readonly #t = englishTranslator();
+  readonly #gate: MaintenanceGate;
+  readonly #reads: Allowance;
+
+  constructor(private readonly cluster: Pick<OpenCluster, 'holder' | 'tenantGuard'>) {
+    this.#gate = new MaintenanceGate(cluster.holder, this.#t);
+    this.#reads = new Allowance(readRate, cluster.holder.engine.clock);
+  }
+
+  async respond(person: Person, path: string, input: unknown): Promise<ApiResponse> {
+    const { holder, tenantGuard } = this.cluster;
+    const { account } = person;
+    const asked = endpoints.get(path);
+    invariant(asked !== undefined && may(person, asked.needs), 'the route has checked the path and the role');
+    const isAdmitted =
+      account === undefined ? asked.method === 'POST' || this.#reads.take() : tenantGuard.take(account, asked.needs);
+    if (!isAdmitted) return apiError(429, 'Too many requests.');
+    const tenant = account === undefined ? undefined : tenantOf(holder, account);
+    if (tenant === null) return apiError(429, 'Too many accounts are being served.');
+    tenant?.useModel();
+    return asked.respond({ person, source: tenant ?? holder, gate: this.#gate, t: this.#t }, input);
+  }
+}

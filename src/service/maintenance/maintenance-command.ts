@@ -1,0 +1,73 @@
+import type { DurationMs } from '../../domain/base/time';
+import { systemClock } from '../../engine/system-clock';
+import { randomId } from '../../lib/random-id';
+import { ok, type Result } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
+import { literal } from '../../text/literal';
+import { serviceClient, type ServiceFailure } from '../api/client';
+import { gateBody, type GateBody } from '../api/schemas';
+import type { MaintenanceCommand, ServiceFlags } from '../command-line';
+import type { StartFailure } from '../failure';
+import { durationFlag, withDeadline, type TaskContext } from '../task';
+import type { Terminal } from '../terminal';
+import { waiting } from './judge';
+
+const exitCodes = { done: 0, refused: 2, waiting: 3 } as const;
+const askEvery: DurationMs = 1000;
+const cancelTimeout: DurationMs = 5000;
+
+/** `conclave maintenance`: asks the service's gate until it says yes or no. Resolves with the exit code. */
+export async function runMaintenanceCommand(
+  { step, server }: MaintenanceCommand,
+  flags: ServiceFlags,
+  { env, terminal, signal: stop }: TaskContext,
+): Promise<Result<number, StartFailure>> {
+  const client = serviceClient(flags, env);
+  if (!client.ok) return client;
+  const timeout = durationFlag(flags, 'timeout', '15m');
+  if (!timeout.ok) return timeout;
+  const period = durationFlag(flags, 'for', '1h');
+  if (!period.ok) return period;
+  const own = { server, holder: randomId() };
+  const terms = {
+    accept: flags.accept,
+    acceptAll: flags['accept-all'],
+    acceptElections: flags['accept-elections'],
+    seconds: Math.round(period.value / 1000),
+  };
+  const body = step === 'begin' ? { ...own, ...terms } : { server };
+  const signal = withDeadline(stop, timeout.value);
+  const ended = await untilDecided(
+    () => client.value(`/maintenance/${step}`, gateBody, { body, signal }),
+    terminal,
+    signal,
+  );
+  if (!ended.ok) return ended;
+  if (ended.value === 'waiting') {
+    const advice = step === 'begin' ? `Do not stop ${literal(server)}.` : 'Do not stop another server.';
+    terminal.warn(`${stop.aborted ? 'Interrupted' : 'Timed out'}. ${advice}`);
+    // The grant may have been on its way.
+    if (step === 'begin')
+      await client.value('/maintenance/cancel', gateBody, { body: own, signal: AbortSignal.timeout(cancelTimeout) });
+  }
+  return ok(exitCodes[ended.value]);
+}
+
+/** Prints each reason when it is new. */
+async function untilDecided(
+  ask: () => Promise<Result<GateBody, ServiceFailure>>,
+  terminal: Terminal,
+  signal: AbortSignal,
+): Promise<Result<GateBody['state'], StartFailure>> {
+  const clock = systemClock();
+  for (let shown: readonly string[] = []; ; await sleep(clock, askEvery, signal)) {
+    const answer = await ask();
+    if (signal.aborted) return ok('waiting');
+    if (!answer.ok && !answer.error.isPassing) return answer;
+    const { state, reasons } = answer.ok ? answer.value : waiting(answer.error.problem);
+    const print = state === 'done' ? terminal.say : terminal.warn;
+    for (const reason of reasons) if (!shown.includes(reason)) print(reason);
+    if (state !== 'waiting') return ok(state);
+    shown = reasons;
+  }
+}
