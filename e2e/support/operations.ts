@@ -168,6 +168,7 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
       resumes: null,
     }),
     verifyReplicas: request('verifyReplicas', { streams: [stream], movesLeaders: false, resumes: null }),
+    spreadReplicas: request('spreadReplicas', { moves: [] }),
     moveLeaders: request('moveLeaders', { server: null, steps: [] }),
     controlRun: request('controlRun', { id: 'none', kind: 'streamDelete', control: 'cancel' }, 'false'),
     takeStopGrant: request('takeStopGrant', { server: 'n1', holder: '', until: 1 }),

@@ -1,6 +1,6 @@
 import type { AccountQueryRequest } from '../contract/contract';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
-import type { ActingTenant, CommandPort, ConfirmedPlan, Plan } from '../domain/actions/commands/command';
+import type { ActingTenant, CommandPort, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
 import { changesPeers } from '../domain/actions/rules/actions';
 import { shortestPeriods } from '../domain/replies/observation';
 import type { OpError } from '../domain/session/access/errors';
@@ -17,6 +17,7 @@ import { runRescue } from './rescue';
 import { planNow, planUnattended, runCommand, send, type Deliver } from './run';
 import { Mover } from './streaming/mover';
 import { tenantPipelines } from './tenant-pipeline';
+import { finishStep, withStepChecks } from './unattended-step';
 import { verifyStream, type VerifyOrder } from './verification/verify-stream';
 
 export type Commands = ReturnType<typeof createCommands>;
@@ -71,6 +72,13 @@ export function createCommands(given: CommandDeps) {
     accounts: senders,
     evacuation,
     mover,
+    checkStep: (plan: Plan) => withStepChecks(whole, plan),
+    finishStep: (
+      plan: Plan,
+      outcome: Outcome,
+      isCalledOff: () => boolean,
+      by: { person?: string; tenant?: ActingTenant },
+    ) => finishStep(actingFor(pipelineOf(by.tenant), by.person), plan, outcome, isCalledOff),
     verifyStream: (order: VerifyOrder, tenant?: ActingTenant) => verifyStream(pipelineOf(tenant), order),
     /** Call before running the plan, to learn when its request is sent. */
     onSent: (plan: ConfirmedPlan, listener: () => void) => void listeners.set(plan, listener),

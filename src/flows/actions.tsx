@@ -11,6 +11,7 @@ import { PauseButton } from './consumer-controls';
 import { ServerEvacuation } from './evacuation/evacuation-button';
 import { LeadersButton } from './leaders-button';
 import { serverTarget } from './replica-targets';
+import { SpreadButton } from './spread/spread-button';
 import type { TargetOption } from './target-choice';
 
 /** No data loss is accepted until the user types the confirmation. */
@@ -68,5 +69,10 @@ export function ServerActions({ server }: { readonly server: ServerModel }) {
 
 /** Actions that apply to all servers. */
 export function BalanceActions() {
-  return <LeadersButton away={null} />;
+  return (
+    <div className="flex flex-wrap gap-2">
+      <SpreadButton />
+      <LeadersButton away={null} />
+    </div>
+  );
 }

@@ -4,6 +4,7 @@ import { useStreams } from '../state/cluster/use-streams';
 import { useRows } from '../state/engine/use-topic';
 import { BulkDialog } from './bulk/bulk-dialog';
 import { LeadersDialog } from './leaders-dialog';
+import { SpreadDialog } from './spread/spread-dialog';
 import { VerifyDialog } from './verification/verify-dialog';
 
 /** Plans what a run has left anew, to be confirmed again: the streams and the leaders may have changed since. */
@@ -16,6 +17,7 @@ export function ResumeRun({ run, onClose }: { readonly run: Run; readonly onClos
     return <VerifyDialog streams={task.streams.slice(from)} resumes={id} onClose={onClose} />;
   }
   if (task.kind === 'leaders') return <LeadersDialog away={task.server} onClose={onClose} />;
+  if (task.kind === 'spread') return <SpreadDialog onClose={onClose} />;
   if (!isBulk(task) || !steps.loaded || !streams.loaded) return null;
   const left = new Set(
     steps.rows.map(({ command, state }) => !isStepDone(state) && 'stream' in command && command.stream),

@@ -39,6 +39,8 @@ function describeStopReason(t: Translate, why: StopReason): string {
       return t('leaders:notResponding', { server: literal(why.server) });
     case 'interrupted':
       return t('runs:interruptedStep');
+    case 'maintenance':
+      return t('checks:mute.title', { server: literal(why.server) });
     case 'called':
       return t('leaders:cancelled');
     case 'notSent':

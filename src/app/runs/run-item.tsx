@@ -42,7 +42,7 @@ export function RunItem({ run, isStale, onResume, onLeave }: RunItemProps) {
   const { task, state, account, person } = run;
   const isAllowed = !useIsReadOnly() && !isStale && rights !== null && controlNeeds[task.kind](rights);
   const controls = isAllowed ? run.controls : [];
-  const hasSteps = isBulk(task) || task.kind === 'leaders';
+  const hasSteps = isBulk(task) || task.kind === 'leaders' || task.kind === 'spread';
   const screen = screenOf(useClusterKey(), task);
   const time = formatMoment(run.startedAt);
   const facts = [
@@ -126,6 +126,7 @@ function markOf(run: Run): HealthMark {
 function titleOf(t: Translate, task: RunTask): string {
   const name = literal(nameOfTask(task));
   if (task.kind === 'streamScale') return t('runs:title.streamScale', { replicas: task.replicas });
+  if (task.kind === 'spread') return t('moves:spread.title');
   if (task.kind === 'verification') return t('verify:title');
   if (isBulk(task)) return t(`bulk:title.${task.kind}`, { server: name });
   if (task.kind === 'leaders') return t(task.server ? 'leaders:awayTitle' : 'leaders:balanceTitle', { server: name });

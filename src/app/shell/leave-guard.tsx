@@ -33,7 +33,11 @@ function useRunsAsWork() {
     const ends = active.flatMap(({ task }) => {
       if ('stream' in task || task.kind === 'maintenance') return [];
       const account = 'choices' in task ? task.choices.account : null;
-      return beginWork({ kind: isBulk(task) ? 'streams' : task.kind, name: nameOfTask(task), account });
+      return beginWork({
+        kind: isBulk(task) || task.kind === 'spread' ? 'streams' : task.kind,
+        name: nameOfTask(task),
+        account,
+      });
     });
     return () => ends.forEach((end) => end());
   }, [runs, isDriven]);

@@ -185,6 +185,7 @@ function creations(t: Translate, cluster: string, flows: Flows): readonly Palett
     [flows.CreateBucket, t('bucket-list:objects.create'), paths.createBucket(cluster, 'objects')],
     [flows.RestoreStream, t('streams:restore'), paths.restore(cluster)],
     [flows.MaintenanceScreen, t('checks:restart.link'), paths.rollingRestart(cluster)],
+    [flows.FleetActions, t('moves:spread.open'), paths.servers(cluster, { open: 'spread' })],
   ] as const;
   return all
     .filter(([flow]) => flow !== undefined)

@@ -35,6 +35,7 @@ export type RunTask =
   | VerificationTask
   /** `server`: the one that the leaders leave; `null` balances them. */
   | { readonly kind: 'leaders'; readonly server: ServerName | null }
+  | { readonly kind: 'spread' }
   | { readonly kind: 'evacuation'; readonly server: ServerName }
   /** Without a server, a rolling restart. `search`: what its page's address holds. */
   | {
@@ -90,6 +91,7 @@ const bulkKinds: readonly RunTask['kind'][] = [
   'streamStepDown',
   'streamScale',
   'streamPeerRemove',
+  'streamMove',
   'streamPurge',
   'streamDelete',
 ];

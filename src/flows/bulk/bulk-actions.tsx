@@ -1,9 +1,8 @@
 import { lazy, Suspense, useMemo, useState } from 'react';
 import { mayRun } from '../../contract/command-rights';
 import { maxBulkStreams, type BulkAction } from '../../domain/actions/balance/bulk';
-import type { ServerName } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
-import { isNotResponding } from '../../domain/cluster/model/presence';
+import { isNotResponding, isResponding } from '../../domain/cluster/model/presence';
 import { compareStreams } from '../../domain/cluster/model/stream-order';
 import { useMay, useRights } from '../../state/sign-in/use-person';
 import { literal } from '../../text/literal';
@@ -12,6 +11,7 @@ import { Menu } from '../../ui/menu';
 import { useTranslation } from '../../ui/translate';
 import { useOpenCommand } from '../open-command';
 import type { BulkDialogProps } from './bulk-dialog';
+import { holdersOf } from './holders';
 
 const BulkDialog = lazy(async () => ({ default: (await import('./bulk-dialog')).BulkDialog }));
 
@@ -28,7 +28,8 @@ export function BulkActions({ streams, onClear }: BulkActionsProps) {
   const mayVerify = useMay('verifyReplicas');
   const [opened, setOpened] = useState<Omit<BulkDialogProps, 'onClose'> | null>(null);
   const isTooMany = streams.length > maxBulkStreams;
-  const down = useMemo(() => (isTooMany ? [] : deadPeersOf(streams)), [streams, isTooMany]);
+  const down = useMemo(() => (isTooMany ? [] : holdersOf(streams, isNotResponding)), [streams, isTooMany]);
+  const [firstUp] = isTooMany ? [] : holdersOf(streams, isResponding);
   const item = (action: BulkAction, label: string) =>
     rights !== null && mayRun(rights, action.kind)
       ? [{ label, onChoose: () => setOpened({ initial: action, streams: streams.toSorted(compareStreams) }) }]
@@ -41,6 +42,7 @@ export function BulkActions({ streams, onClear }: BulkActionsProps) {
       items: [
         ...item({ kind: 'streamStepDown' }, t('bulk:stepDown')),
         ...item({ kind: 'streamScale', replicas: 3 }, t('actions:button.streamScale')),
+        ...(firstUp ? item({ kind: 'streamMove', server: firstUp }, t('bulk:move')) : []),
         ...down.flatMap((server) =>
           item({ kind: 'streamPeerRemove', server }, t('bulk:removePeer', { server: literal(server) })),
         ),
@@ -81,9 +83,4 @@ export function BulkActions({ streams, onClear }: BulkActionsProps) {
       <Suspense>{opened !== null && <BulkDialog {...opened} onClose={() => setOpened(null)} />}</Suspense>
     </>
   );
-}
-
-function deadPeersOf(streams: readonly StreamModel[]): readonly ServerName[] {
-  const replicas = streams.flatMap((stream) => stream.replicas);
-  return [...new Set(replicas.flatMap(({ server, presence }) => (isNotResponding(presence) ? (server ?? []) : [])))];
 }

@@ -1,3 +1,4 @@
+import { isResponding } from '../../domain/cluster/model/presence';
 import { MissingAccess } from '../access/missing-access';
 import { lacksAccess } from '../blocked';
 import { useState } from 'react';
@@ -19,6 +20,7 @@ import { isTypedAs } from '../typed-confirmation';
 import { VerifyFirst } from '../verification/verify-first';
 import { LeftOut, StreamSteps } from './bulk-rows';
 import { describeBulk, detailOf, nameStreams } from './bulk-text';
+import { holdersOf } from './holders';
 import { useBulkPlans, type BulkOrder } from './use-bulk-plans';
 
 export interface BulkDialogProps {
@@ -122,6 +124,14 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
             value={String(action.replicas)}
             options={sizes}
             onValue={(size) => planAgain({ action: { ...action, replicas: Number(size) } })}
+          />
+        )}
+        {run === null && action.kind === 'streamMove' && (
+          <Select
+            label={t('bulk:moveOff')}
+            value={action.server}
+            options={holdersOf(streams, isResponding).map((value) => ({ value, label: literal(value) }))}
+            onValue={(server) => planAgain({ action: { ...action, server } })}
           />
         )}
         {!isPlanned && <p role="status">{t('bulk:planning', { done: planned.length, of: order.streams.length })}</p>}

@@ -77,7 +77,7 @@ export function StreamSteps({ steps, states }: StreamStepsProps) {
   );
 }
 
-function StreamPath({ stream: { accountName, name, domain } }: { readonly stream: StreamModel }) {
+export function StreamPath({ stream: { accountName, name, domain } }: { readonly stream: StreamModel }) {
   return (
     <span className="min-w-0 wrap-anywhere">
       <AccountPrefix name={accountName} />

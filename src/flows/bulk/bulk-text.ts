@@ -10,7 +10,7 @@ const maxNamed = 10;
 
 export function detailOf(action: BulkAction) {
   return {
-    server: action.kind === 'streamPeerRemove' ? literal(action.server) : '',
+    server: 'server' in action ? literal(action.server) : '',
     replicas: action.kind === 'streamScale' ? action.replicas : 0,
   };
 }

@@ -3,6 +3,7 @@ import { useClusterKey } from '../../state/use-page-search';
 import { paths } from '../../text/paths';
 import { ButtonLink } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
+import { SpreadButton } from '../spread/spread-button';
 
 export function MaintenanceLink({ server }: { readonly server: ServerName }) {
   const { t } = useTranslation();
@@ -14,5 +15,10 @@ export function MaintenanceLink({ server }: { readonly server: ServerName }) {
 export function FleetActions() {
   const { t } = useTranslation();
   const key = useClusterKey();
-  return <ButtonLink href={paths.rollingRestart(key)}>{t('checks:restart.link')}</ButtonLink>;
+  return (
+    <>
+      <SpreadButton />
+      <ButtonLink href={paths.rollingRestart(key)}>{t('checks:restart.link')}</ButtonLink>
+    </>
+  );
 }

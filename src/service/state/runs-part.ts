@@ -27,9 +27,9 @@ const stepStates = {
 const savedRun = v.object({
   id: v.string(),
   task: v.variant('kind', [
-    v.object({ kind: v.picklist(['streamStepDown', 'streamPurge', 'streamDelete']) }),
+    v.object({ kind: v.picklist(['streamStepDown', 'streamPurge', 'streamDelete', 'spread']) }),
     v.object({ kind: v.literal('streamScale'), replicas: count }),
-    v.object({ kind: v.picklist(['streamPeerRemove', 'evacuation']), server }),
+    v.object({ kind: v.picklist(['streamPeerRemove', 'streamMove', 'evacuation']), server }),
     v.object({ kind: v.literal('leaders'), server: v.nullable(server) }),
     v.object({ kind: v.literal('maintenance'), server: v.nullable(server), search: v.record(v.string(), v.string()) }),
     v.object({ kind: v.literal('streamingMove'), choices }),
@@ -45,7 +45,7 @@ const savedRun = v.object({
   startedAt: time,
   state: v.picklist(['paused', 'stopped', 'interrupted']),
   progress: v.object({ done: count, of: count }),
-  /** Of a bulk action. Leaders are planned anew from where they are. */
+  /** Of a bulk action. Leaders and spreading are planned anew from the cluster's state. */
   steps: v.array(v.tuple([stream, v.picklist(['waiting', 'verified', 'skipped', 'unknown'])])),
 });
 type SavedRun = v.InferOutput<typeof savedRun>;

@@ -7,6 +7,8 @@ export type BulkAction =
   | { readonly kind: 'streamStepDown' }
   | { readonly kind: 'streamScale'; readonly replicas: number }
   | { readonly kind: 'streamPeerRemove'; readonly server: ServerName }
+  /** Off this server. */
+  | { readonly kind: 'streamMove'; readonly server: ServerName }
   | { readonly kind: 'streamPurge' }
   | { readonly kind: 'streamDelete' };
 
@@ -17,6 +19,8 @@ export function bulkCommand(action: BulkAction, stream: StreamKey): Command {
   switch (action.kind) {
     case 'streamStepDown':
       return { ...action, stream, preferred: null };
+    case 'streamMove':
+      return { kind: action.kind, stream, from: action.server };
     case 'streamPurge':
       return { ...action, stream, filter: null, upToSequence: null, keep: null };
     case 'streamScale':
@@ -30,6 +34,7 @@ export function bulkCommand(action: BulkAction, stream: StreamKey): Command {
 export function bulkConfirmation(action: BulkAction, count: number): string | null {
   switch (action.kind) {
     case 'streamStepDown':
+    case 'streamMove':
       return null;
     case 'streamScale':
       return action.replicas === 1 ? `R1 ${String(count)}` : null;

@@ -12,8 +12,11 @@ export interface SequenceStep {
   readonly from: ServerName;
 }
 
-/** A confirmed plan is run only on the same peers and the same stream, whichever of the peers leads by then. */
-export type AnyStep = SequenceStep | ConfirmedPlan;
+/**
+ * A confirmed plan is run only on the same peers and the same stream, whichever of the peers leads by then. A bare
+ * command is for a stream whose peers an earlier step may have changed.
+ */
+export type AnyStep = SequenceStep | ConfirmedPlan | { readonly command: Command };
 
 export type SequenceStepState =
   | { readonly kind: 'waiting' }
@@ -31,6 +34,8 @@ export type StopReason =
   | { readonly kind: 'failed'; readonly description: string }
   /** A server that was responding at the start no longer is. */
   | { readonly kind: 'silent'; readonly server: ServerName }
+  /** It may stop at any moment, so no replica is moved. */
+  | { readonly kind: 'maintenance'; readonly server: ServerName }
   | { readonly kind: 'called' }
   /** The service stopped without the step's outcome. */
   | { readonly kind: 'interrupted' }
@@ -97,7 +102,8 @@ async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepS
   const planned = await planWithRetry(step.command, port);
   if (!planned.ok) return stopped({ kind: 'notSent', error: planned.error });
   const { permit, basis } = planned.value;
-  const from = 'from' in step ? step.from : step.command.kind === 'streamStepDown' ? step.basis.leader : null;
+  const from =
+    'from' in step ? step.from : 'basis' in step && step.command.kind === 'streamStepDown' ? step.basis.leader : null;
   if (from !== null && basis.leader !== null && basis.leader !== from) return { kind: 'skipped' };
   if (permit.kind === 'refused') return stopped({ kind: 'refused', reason: permit.reason });
   if ('basis' in step && !sameBasis(basis, { ...step.basis, leader: basis.leader }))

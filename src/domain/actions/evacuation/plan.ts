@@ -26,7 +26,7 @@ export function evacuation(
   run: EvacuationRun | null,
 ): Evacuation {
   const began = new Set(run?.streams);
-  const placer = new ReplicaPlacer(cluster.servers, server);
+  const placer = new ReplicaPlacer(cluster.servers);
   const keepsMoved = allAtLeast(cluster.servers, durableMoveSince);
   const rows: EvacuationRow[] = [];
   for (const stream of cluster.streams) {
@@ -62,12 +62,12 @@ function rowHere(
   if (isChanging(stream)) return { stream, leads, candidates: [], phase: { kind: 'waits', why: 'changing' } };
   if (isSingleReplicaAtRisk(stream, keepsMoved))
     return { stream, leads, candidates: [], phase: { kind: 'stays', why: { kind: 'onlyCopyAtRisk' } } };
-  const candidates = placer.place(stream);
+  const candidates = placer.place(stream, server);
   const failed = run?.failed.find(({ stream: key }) => key === stream.key);
   if (failed) return { stream, leads, candidates, phase: { kind: 'failed', outcome: failed.outcome } };
   if (candidates.length > 0) return { stream, leads, candidates, phase: { kind: 'waits', why: readinessOf(stream) } };
   if (stream.config === null) return { stream, leads, candidates, phase: { kind: 'waits', why: 'unread' } };
-  return { stream, leads, candidates, phase: { kind: 'stays', why: placer.stay(stream) } };
+  return { stream, leads, candidates, phase: { kind: 'stays', why: placer.stay(stream, server) } };
 }
 
 /**
@@ -86,6 +86,11 @@ export function readinessOf(stream: StreamModel): WaitReason {
   if (stream.group.leadership.kind !== 'led') return 'noLeader';
   const all = stream.configuredReplicas !== null && stream.replicas.length === stream.configuredReplicas;
   return all && stream.replicas.every(isCaughtUp) ? 'turn' : 'incomplete';
+}
+
+/** All its replicas exist and are in sync, and none is being moved. */
+export function isFullyReplicated(stream: StreamModel): boolean {
+  return stream.health !== 'reduced' && !isChanging(stream) && readinessOf(stream) === 'turn';
 }
 
 function phaseGone(stream: StreamModel): EvacuationPhase {

@@ -1,4 +1,4 @@
-import { add, compare, type Count } from '../../base/count';
+import { add, compare, subtract, type Count } from '../../base/count';
 import type { ServerName } from '../../base/ids';
 import type { ServerModel, StreamModel } from '../../cluster/model/cluster-model';
 import {
@@ -13,35 +13,39 @@ import { candidatesFor } from '../../cluster/placement/explain';
 import { placementRow } from '../../cluster/placement/row';
 import type { StayReason } from './evacuation';
 
-/** Finds new servers for a server's replicas, one by one. Each placement reduces the capacity left for later ones. */
+/** Finds new servers for replicas, one by one. Each placement changes the capacity left for later ones. */
 export class ReplicaPlacer {
-  readonly #from: ServerName;
   readonly #servers: Map<ServerName, ServerModel>;
   readonly #context: PlacementContext;
 
-  constructor(servers: readonly ServerModel[], from: ServerName) {
-    this.#from = from;
+  constructor(servers: readonly ServerModel[]) {
     const context = placementContext(servers);
     this.#servers = new Map(context.servers);
     this.#context = { ...context, servers: this.#servers };
   }
 
-  /** Returns the servers that could take the replica, likeliest first, and reserves capacity on the first. */
-  place(stream: StreamModel): readonly ServerName[] {
+  /** The servers that could take the replica, likeliest first. */
+  candidates(stream: StreamModel, from: ServerName): readonly ServerName[] {
     const row = placementRow(stream, nothing);
-    const others = { ...row, cells: row.cells.filter(({ server }) => server !== this.#from) };
+    const others = { ...row, cells: row.cells.filter(({ server }) => server !== from) };
     const constraints = constraintsOf(stream, this.#context);
-    const bytes = stream.state?.bytes ?? 0;
-    const found = candidatesFor(others, constraints, this.#context).filter(
-      (name) => name !== this.#from && this.#holds(name, constraints.storage, bytes),
+    return candidatesFor(others, constraints, this.#context).filter(
+      (name) => name !== from && this.#holds(name, constraints.storage, stream.state?.bytes ?? 0),
     );
+  }
+
+  /** Returns the candidates, and moves the replica's share of the capacity to the first. */
+  place(stream: StreamModel, from: ServerName): readonly ServerName[] {
+    const found = this.candidates(stream, from);
     const [first] = found;
-    if (first !== undefined) this.#take(first, stream, constraints.maxBytes ?? bytes);
+    if (first === undefined) return found;
+    this.#count(first, stream, 1);
+    this.#count(from, stream, -1);
     return found;
   }
 
   /** Why no server can take the replica. */
-  stay(stream: StreamModel): StayReason {
+  stay(stream: StreamModel, from: ServerName): StayReason {
     const constraints = constraintsOf(stream, this.#context);
     const holders = stream.replicas.flatMap(({ server }) => (server === null ? [] : [server]));
     const rest = [...this.#servers.values()].filter(
@@ -51,7 +55,7 @@ export class ReplicaPlacer {
         (constraints.cluster === null || cluster === constraints.cluster),
     );
     if (rest.length === 0) return { kind: 'everywhere' };
-    const remaining = holders.filter((name) => name !== this.#from);
+    const remaining = holders.filter((name) => name !== from);
     const kinds = new Set(
       rest.map((server) => kindOf(obstacles(stream, constraints, server, remaining, this.#context))),
     );
@@ -72,17 +76,22 @@ export class ReplicaPlacer {
     return free === null || free === 'unlimited' || compare(bytes, free) <= 0;
   }
 
-  #take(name: ServerName, stream: StreamModel, bytes: Count): void {
+  #count(name: ServerName, stream: StreamModel, sign: 1 | -1): void {
     const server = this.#servers.get(name);
     if (server?.totals == null) return;
     const { totals } = server;
-    const inMemory = stream.config?.storage === 'memory';
-    const plus = (limit: Count | 'unlimited') => (limit === 'unlimited' ? limit : add(limit, bytes));
-    const room = inMemory
-      ? { memory: add(totals.memory, bytes), reservedMemory: plus(totals.reservedMemory) }
-      : { storage: add(totals.storage, bytes), reservedStorage: plus(totals.reservedStorage) };
-    const haAssets = totals.haAssets + ((stream.configuredReplicas ?? 1) > 1 ? 1 : 0);
-    this.#servers.set(name, { ...server, totals: { ...totals, ...room, haAssets } });
+    const { maxBytes, storage, isHaAsset } = constraintsOf(stream, this.#context);
+    const change = sign > 0 ? add : subtract;
+    const used = (bytes: Count) => change(bytes, stream.state?.bytes ?? 0);
+    const reserved = (bytes: Count | 'unlimited') => (bytes === 'unlimited' ? bytes : change(bytes, maxBytes ?? 0));
+    const room =
+      storage === 'memory'
+        ? { memory: used(totals.memory), reservedMemory: reserved(totals.reservedMemory) }
+        : { storage: used(totals.storage), reservedStorage: reserved(totals.reservedStorage) };
+    // Its consumers move with it, and are mostly replicated as it is.
+    const haAssets = totals.haAssets + (isHaAsset ? sign * (1 + (stream.consumers?.count ?? 0)) : 0);
+    const replicaCount = (server.replicaCount ?? 0) + sign;
+    this.#servers.set(name, { ...server, replicaCount, totals: { ...totals, ...room, haAssets } });
   }
 }
 

@@ -48,6 +48,10 @@ export class MaintenanceModule implements EngineModule {
     },
   };
 
+  get grant(): StopGrant | undefined {
+    return this.#grants.rows?.values().next().value;
+  }
+
   update(model: ClusterModel): void {
     this.#grants.update(model);
   }
@@ -61,8 +65,7 @@ export class MaintenanceModule implements EngineModule {
   async #cancelStop(own: Pick<StopGrant, 'server' | 'holder'>): Promise<GrantChange> {
     const { server } = own;
     const change = await this.#grants.giveBack(own);
-    const [other] = this.#grants.rows?.values() ?? [];
-    if (change === 'taken' && other?.server === server) return change;
+    if (change === 'taken' && this.grant?.server === server) return change;
     const runs = this.context.modules.get(RunsModule);
     await runs.control(runs.find({ kind: 'leaders', server })?.id ?? '', 'cancel', undefined);
     await this.context.modules.get(DiagnosisModule).planStop({ server, mute: null }, null);

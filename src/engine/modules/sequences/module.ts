@@ -15,7 +15,7 @@ import { Sequence } from './sequence';
 /** Of the provider, and of the tenants of each account. */
 export const maxActiveRuns = 10;
 
-/** Bulk actions and moves of leaders: confirmed actions that run one after another. */
+/** Bulk actions and moves of leaders or replicas: confirmed actions that run one after another. */
 export class SequencesModule implements EngineModule {
   constructor(private readonly context: ModuleContext) {}
 
@@ -24,6 +24,10 @@ export class SequencesModule implements EngineModule {
       const steps = streams.map(({ stream, basis }) => ({ command: bulkCommand(action, stream), basis }));
       const [account = null, other] = new Set(streams.map(({ stream }) => streamPlace(stream).account));
       return this.#start({ task: action, account: other === undefined ? account : null }, steps, page, resumes);
+    },
+    spreadReplicas: ({ moves }, { page }) => {
+      const steps = moves.map((move) => ({ command: { kind: 'streamMove', ...move } as const }));
+      return this.#start({ task: { kind: 'spread' }, account: null }, steps, page, null);
     },
     moveLeaders: ({ server, steps }, { page }) =>
       this.#start({ task: { kind: 'leaders', server }, account: null }, steps, page, null),

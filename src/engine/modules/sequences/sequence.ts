@@ -16,6 +16,7 @@ import { err, ok, type Result } from '../../../lib/result';
 import { sleep } from '../../../lib/waiting';
 import type { ModuleContext } from '../../session/module';
 import { ActionsModule, type Asker } from '../actions/module';
+import { MaintenanceModule } from '../maintenance/module';
 
 /** Delay before rechecking a state that one slow poll may have caused (ms). */
 const recheckDelay: DurationMs = 500;
@@ -52,8 +53,9 @@ export class Sequence implements RunDriver {
     const actions = modules.get(ActionsModule);
     const absent = this.#unresponsive();
     const port: SequencePort = {
-      plan: (command) => actions.use(async (commands) => ok(await commands.plan(command, this.asker.tenant))),
-      run: (plan) => this.#send(actions, plan),
+      plan: (command) =>
+        actions.use(async (commands) => ok(commands.checkStep(await commands.plan(command, this.asker.tenant)))),
+      run: (plan) => this.#send(actions, plan, absent),
       pause: () => sleep(clock, recheckDelay),
       alarm: () => this.#alarm(absent),
     };
@@ -67,14 +69,16 @@ export class Sequence implements RunDriver {
     }
   }
 
-  async #send(actions: ActionsModule, plan: Plan): Promise<Result<Outcome, OpError>> {
+  async #send(actions: ActionsModule, plan: Plan, absent: readonly ServerName[]): Promise<Result<Outcome, OpError>> {
     if (this.asker.tenant?.admit?.() === false) return err({ code: 'tooMany' });
     this.#change({ outcome: 'pending' });
     // The service saves its runs with each model, and so knows after a crash which step was under way.
     this.context.onChange();
     const ran = await actions.run(plan, { signal: new AbortController().signal, sent: () => undefined }, this.asker);
     this.#change({ outcome: ran.ok ? ran.value.kind : 'aborted' });
-    return ran;
+    if (!ran.ok) return ran;
+    const isCalledOff = () => this.#state === 'cancelling' || this.#outage(absent) !== null;
+    return actions.use(async (commands) => ok(await commands.finishStep(plan, ran.value, isCalledOff, this.asker)));
   }
 
   #ending(): RunState {
@@ -87,6 +91,12 @@ export class Sequence implements RunDriver {
 
   #alarm(absent: readonly ServerName[]): StopReason | null {
     if (this.#state !== 'running') return { kind: 'called' };
+    const { grant } = this.context.modules.get(MaintenanceModule);
+    if (grant && this.steps[0]?.command.kind === 'streamMove') return { kind: 'maintenance', server: grant.server };
+    return this.#outage(absent);
+  }
+
+  #outage(absent: readonly ServerName[]): StopReason | null {
     const { link } = this.context.model();
     if (link !== 'live' && link !== 'stale') return { kind: 'refused', reason: 'linkNotLive' };
     const server = this.#unresponsive().find((name) => !absent.includes(name));

@@ -6,8 +6,11 @@ export default {
   tooMany: 'One run takes at most {{max}} streams. Select fewer.',
   noAction: 'None of the actions that you may run applies to them.',
   stepDown: 'Step down leaders…',
+  move: 'Move replicas…',
+  moveOff: 'Move off',
   removePeer: 'Remove peer {{server}}…',
   title: {
+    streamMove: 'Move replicas off {{server}}',
     streamStepDown: 'Step down stream leaders',
     streamScale: 'Scale streams',
     streamPeerRemove: 'Remove peer {{server}} from streams',
@@ -17,6 +20,8 @@ export default {
   planning: 'Checking streams: {{done}} of {{of}}',
   nothing: 'This action is not possible for any of the selected streams.',
   effect: {
+    streamMove_one: 'Moves the replica of {{count}} stream off {{server}}, with its consumers.',
+    streamMove_other: 'Moves the replicas of {{count}} streams off {{server}}, with their consumers.',
     streamStepDown_one: 'The leader of {{count}} stream steps down. Writes pause briefly for the election.',
     streamStepDown_other: 'The leaders of {{count}} streams step down. Writes pause briefly for each election.',
     streamScale_one: 'Scales {{count}} stream to R{{replicas}}.',
@@ -46,6 +51,8 @@ export default {
   leftOut_other: '{{count}} streams are left out',
   checkAgain: 'Check again',
   start: {
+    streamMove_one: 'Move {{count}} replica',
+    streamMove_other: 'Move {{count}} replicas',
     streamStepDown_one: 'Step down {{count}} leader',
     streamStepDown_other: 'Step down {{count}} leaders',
     streamScale_one: 'Scale {{count}} stream',

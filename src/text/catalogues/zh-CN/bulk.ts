@@ -4,8 +4,11 @@ export default {
   tooMany: '一次最多处理 {{max}} 个流。请减少选择。',
   noAction: '你有权执行的操作均不适用于所选的流。',
   stepDown: '领导者让位…',
+  move: '迁移副本…',
+  moveOff: '迁出的服务器',
   removePeer: '移除对等节点 {{server}}…',
   title: {
+    streamMove: '将副本迁出 {{server}}',
     streamStepDown: '让多个流的领导者让位',
     streamScale: '调整多个流的副本数',
     streamPeerRemove: '从多个流中移除对等节点 {{server}}',
@@ -15,6 +18,7 @@ export default {
   planning: '正在检查流：{{done}}/{{of}}',
   nothing: '所选的流都无法执行此操作。',
   effect: {
+    streamMove_other: '将 {{count}} 个流的副本及其消费者迁出 {{server}}。',
     streamStepDown_other: '{{count}} 个流的领导者将让位。每次选举期间写入会短暂暂停。',
     streamScale_other: '将 {{count}} 个流调整为 R{{replicas}}。',
     streamPeerRemove_other: '从 {{count}} 个流中移除 {{server}} 上的副本。',
@@ -33,6 +37,7 @@ export default {
   leftOut_other: '{{count}} 个流不在此次操作之列',
   checkAgain: '重新检查',
   start: {
+    streamMove_other: '迁移 {{count}} 个副本',
     streamStepDown_other: '让 {{count}} 个领导者让位',
     streamScale_other: '调整 {{count}} 个流',
     streamPeerRemove_other: '从 {{count}} 个流中移除',

@@ -1,0 +1,149 @@
+import { approximate } from '../../base/count';
+import type { ServerName, StreamKey } from '../../base/ids';
+import { allAtLeast } from '../../base/version';
+import type { ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isInService } from '../../cluster/model/presence';
+import type { EvacuationCluster } from '../evacuation/evacuation';
+import { isFullyReplicated } from '../evacuation/plan';
+import { ReplicaPlacer } from '../evacuation/replica-placer';
+import { isSingleReplicaAtRisk, leaderOf, peersOf } from '../preconditions/group';
+import { durableMoveSince } from '../preconditions/min-versions';
+
+export interface ReplicaMove {
+  readonly stream: StreamModel;
+  readonly from: ServerName;
+  /** No request can name a server. This is the one that the meta leader should choose, by its own rules. */
+  readonly to: ServerName;
+}
+
+export interface ReplicaLoad {
+  readonly replicas: number;
+  readonly bytes: number;
+}
+
+export interface SpreadPlan {
+  readonly moves: readonly ReplicaMove[];
+  readonly before: ReadonlyMap<ServerName, ReplicaLoad>;
+  readonly after: ReadonlyMap<ServerName, ReplicaLoad>;
+  /** Afterwards, the servers of each cluster differ by one replica at most. */
+  readonly isEven: boolean;
+  /** Streams that are left out, because they are not in sync or a move could lose them. */
+  readonly unfit: number;
+}
+
+/** Per plan. Further moves are planned afterwards, from fresh data. */
+export const maxReplicaMoves = 200;
+
+const noLoad: ReplicaLoad = { replicas: 0, bytes: 0 };
+
+export const bytesOfReplica = ({ state }: StreamModel) => approximate(state?.bytes ?? 0);
+
+/**
+ * Evens out the replicas within each cluster. Each move takes one from the fullest server that can give one, to a server
+ * with at least two fewer. Which stream moves is chosen so that the bytes even out too.
+ */
+export function planSpread({ servers, streams }: Pick<EvacuationCluster, 'servers' | 'streams'>): SpreadPlan {
+  const peers = servers.filter(takesReplicas);
+  const keepsMoved = allAtLeast(servers, durableMoveSince);
+  const fit = streams.filter((stream) => isFullyReplicated(stream) && !isSingleReplicaAtRisk(stream, keepsMoved));
+  const draft = new SpreadDraft(peers, streams, fit);
+  const before = new Map(draft.loads);
+  const moves: ReplicaMove[] = [];
+  for (let move = draft.next(); move !== null && moves.length < maxReplicaMoves; move = draft.next()) {
+    draft.apply(move);
+    moves.push(move);
+  }
+  const isEven = peers.every((server) => draft.surplusOf(server).replicas < 2);
+  return { moves, before, after: draft.loads, isEven, unfit: streams.length - fit.length };
+}
+
+export function replicaLoads({
+  servers,
+  streams,
+}: Pick<EvacuationCluster, 'servers' | 'streams'>): SpreadPlan['before'] {
+  return new SpreadDraft(servers.filter(takesReplicas), streams, []).loads;
+}
+
+function takesReplicas({ presence, metaRole }: ServerModel): boolean {
+  return isInService(presence) && (metaRole === 'leader' || metaRole === 'member');
+}
+
+/** The cluster as it will be after the moves so far. */
+class SpreadDraft {
+  readonly loads: Map<ServerName, ReplicaLoad>;
+  readonly #placer: ReplicaPlacer;
+  /** What each server can still give. A replica that has moved is not moved again. */
+  readonly #offers: ReadonlyMap<ServerName | null, Set<StreamModel>>;
+  readonly #moved = new Map<StreamKey, StreamModel>();
+
+  constructor(
+    private readonly servers: readonly ServerModel[],
+    streams: readonly StreamModel[],
+    fit: readonly StreamModel[],
+  ) {
+    this.#placer = new ReplicaPlacer(servers);
+    this.loads = new Map(servers.map(({ name }) => [name, noLoad]));
+    this.#offers = new Map(servers.map(({ name }) => [name, new Set()]));
+    for (const stream of streams) for (const { server } of stream.replicas) this.#add(server, stream, 1);
+    for (const stream of fit) for (const { server } of stream.replicas) this.#offers.get(server)?.add(stream);
+  }
+
+  next(): ReplicaMove | null {
+    for (const server of this.servers.toSorted((a, b) => this.#compare(b, a))) {
+      const move = this.#moveOff(server);
+      if (move !== null) return move;
+    }
+    return null;
+  }
+
+  apply({ stream, from, to }: ReplicaMove): void {
+    const current = this.#moved.get(stream.key) ?? stream;
+    this.#placer.place(current, from);
+    const replicas = current.replicas.map((one) => (one.server === from ? { ...one, server: to } : one));
+    this.#moved.set(stream.key, { ...current, replicas });
+    this.#offers.get(from)?.delete(stream);
+    this.#add(from, stream, -1);
+    this.#add(to, stream, 1);
+  }
+
+  /** Over the emptiest server of its cluster. */
+  surplusOf(server: ServerModel): ReplicaLoad {
+    const neighbours = this.servers.filter(
+      ({ domain, cluster }) => domain === server.domain && cluster === server.cluster,
+    );
+    const [emptiest = server] = neighbours.sort((a, b) => this.#compare(a, b));
+    const [own, least] = [this.#loadOf(server.name), this.#loadOf(emptiest.name)];
+    return { replicas: own.replicas - least.replicas, bytes: own.bytes - least.bytes };
+  }
+
+  #moveOff(server: ServerModel): ReplicaMove | null {
+    const from = server.name;
+    const surplus = this.surplusOf(server);
+    const offers = this.#offers.get(from);
+    if (surplus.replicas < 2 || offers === undefined) return null;
+    const misfit = (stream: StreamModel) => Math.abs(bytesOfReplica(stream) - surplus.bytes / surplus.replicas);
+    // Moving a leader costs an election, and an R1 stream has no other replica to serve meanwhile.
+    const cost = (stream: StreamModel) => Number(leaderOf(stream) === from) + Number(stream.replicas.length === 1);
+    for (const stream of [...offers].sort((a, b) => cost(a) - cost(b) || misfit(a) - misfit(b))) {
+      const [to] = this.#placer.candidates(this.#moved.get(stream.key) ?? stream, from);
+      if (to === undefined) offers.delete(stream);
+      else if (this.#loadOf(from).replicas - this.#loadOf(to).replicas > 1 && !peersOf(stream).includes(to))
+        return { stream, from, to };
+    }
+    return null;
+  }
+
+  #compare({ name: a }: ServerModel, { name: b }: ServerModel): number {
+    return this.#loadOf(a).replicas - this.#loadOf(b).replicas || this.#loadOf(a).bytes - this.#loadOf(b).bytes;
+  }
+
+  #loadOf(name: ServerName): ReplicaLoad {
+    return this.loads.get(name) ?? noLoad;
+  }
+
+  #add(name: ServerName | null, stream: StreamModel, sign: 1 | -1): void {
+    const load = name && this.loads.get(name);
+    if (load)
+      this.loads.set(name, { replicas: load.replicas + sign, bytes: load.bytes + sign * bytesOfReplica(stream) });
+  }
+}

@@ -1,0 +1,135 @@
+import { bytesOfReplica, maxReplicaMoves, replicaLoads, type SpreadPlan } from '../../domain/actions/balance/spread';
+import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
+import { leaderOf } from '../../domain/actions/preconditions/group';
+import { isStepDone, phaseOfRun, type Run } from '../../domain/runs/run';
+import { compareNames } from '../../lib/compare-names';
+import { useStaleness } from '../../state/engine/use-engine-state';
+import { useRows } from '../../state/engine/use-topic';
+import { formatBytes, formatCount } from '../../text/format';
+import { joinFacts, withLabel } from '../../text/locale';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { Name } from '../../widgets/name';
+import { Status } from '../../widgets/status';
+import { stepStatus } from '../../widgets/step-status';
+import { StreamPath } from '../bulk/bulk-rows';
+
+const row = 'flex flex-wrap items-baseline justify-between gap-x-3 border-t border-line py-1.5';
+
+export function SpreadPlanView({ plan: { moves, before, after, isEven, unfit } }: { readonly plan: SpreadPlan }) {
+  const { t } = useTranslation();
+  const count = moves.length;
+  const bytes = formatBytes(moves.reduce((sum, { stream }) => sum + bytesOfReplica(stream), 0));
+  const elections = moves.filter(({ stream, from }) => leaderOf(stream) === from).length;
+  const notes = [
+    count > 0 && t('moves:spread.how'),
+    elections > 0 && t('moves:spread.elections', { count: elections }),
+    !isEven && t(count < maxReplicaMoves ? 'moves:spread.uneven' : 'moves:spread.more'),
+    unfit > 0 && t('moves:spread.unfit', { count: unfit }),
+  ].filter((note) => note !== false);
+  return (
+    <>
+      <p className="type-strong">
+        {count > 0 ? t('moves:spread.lead', { count, bytes }) : t(isEven ? 'moves:spread.even' : 'moves:spread.none')}
+      </p>
+      <Loads
+        columns={
+          count > 0
+            ? [
+                [t('leaders:before'), before],
+                [t('leaders:after'), after],
+              ]
+            : [[t('checks:comparison.now'), before]]
+        }
+      />
+      {notes.map((note) => (
+        <p key={note} className="text-text-2">
+          {note}
+        </p>
+      ))}
+      {count > 0 && (
+        <details>
+          <summary className="py-0.5 text-text-2">{t('runs:steps')}</summary>
+          <ul className="pt-2">
+            {moves.map(({ stream, from, to }) => (
+              <li key={`${stream.key} ${from}`} className={row}>
+                <StreamPath stream={stream} />
+                <span className="text-text-2">
+                  <Name text={from} among="server" /> → <Name text={to} among="server" /> ·{' '}
+                  {formatBytes(bytesOfReplica(stream))}
+                </span>
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </>
+  );
+}
+
+export function SpreadProgress({ run, cluster }: { readonly run: Run; readonly cluster: EvacuationCluster }) {
+  const { t } = useTranslation();
+  const { rows: steps } = useRows('runSteps', { run: run.id });
+  const isStale = useStaleness() !== null;
+  const current = steps.find(({ state }) => !isStepDone(state));
+  const stream = cluster.streams.find(
+    ({ key }) => current?.command.kind === 'streamMove' && current.command.stream === key,
+  );
+  return (
+    <>
+      <p role="status" className="type-strong">
+        {withLabel(t(`runs:state.${run.state}`), t('checks:count.moved', run.progress))}
+      </p>
+      {isStale ? (
+        <Notice tone="unknown" title={t('checks:unknown')} />
+      ) : (
+        <Loads columns={[[t('checks:comparison.now'), replicaLoads(cluster)]]} />
+      )}
+      {current && stream && !['paused', 'cancelled'].includes(run.state) && (
+        <div className={`${row} [&_.truncate]:whitespace-normal`}>
+          <StreamPath stream={stream} />
+          <Status {...stepStatus(t, current.state)} />
+        </div>
+      )}
+      {phaseOfRun(run) === 'active' && <p className="text-text-2">{t('runs:goesOn')}</p>}
+      {run.state === 'done' && <p className="text-text-2">{t('moves:spread.leaders')}</p>}
+    </>
+  );
+}
+
+function Loads({ columns }: { readonly columns: readonly (readonly [title: string, loads: SpreadPlan['before']])[] }) {
+  const { t } = useTranslation();
+  const names = [...(columns[0]?.[1].keys() ?? [])].sort(compareNames);
+  return (
+    <table className="w-full">
+      <caption className="type-label pb-1 text-left text-text-3">{t('moves:spread.loads')}</caption>
+      <thead>
+        <tr className="type-label text-text-3">
+          <th className="text-left font-normal">{t('actions:targetServer')}</th>
+          {columns.map(([title]) => (
+            <th key={title} className="text-right font-normal">
+              {title}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {names.map((name) => (
+          <tr key={name} className="border-t border-line">
+            <th scope="row" className="py-1 text-left font-normal">
+              <Name text={name} among="server" />
+            </th>
+            {columns.map(([title, loads]) => (
+              <td key={title} className="type-mono pl-3 text-right whitespace-nowrap">
+                {joinFacts([
+                  formatCount(loads.get(name)?.replicas ?? null),
+                  formatBytes(loads.get(name)?.bytes ?? null),
+                ])}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

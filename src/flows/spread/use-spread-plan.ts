@@ -1,0 +1,36 @@
+import { useState } from 'react';
+import { planSpread, type SpreadPlan } from '../../domain/actions/balance/spread';
+import { blockersOf } from '../../domain/actions/checklists/blockers';
+import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
+import { useCluster } from '../../state/cluster/use-rows';
+import { useStaleness } from '../../state/engine/use-engine-state';
+import { useRow } from '../../state/engine/use-topic';
+import { useLevel } from '../../state/sign-in/use-level';
+import { describeBlocker } from '../../text/blocker-text';
+import { useTranslation } from '../../ui/translate';
+
+/** The plan stays as it is while someone reads it, unless a server comes or goes. */
+export function useSpreadPlan(cluster: EvacuationCluster | null) {
+  const { t } = useTranslation();
+  const summary = useCluster()?.summary;
+  const grant = useRow('stopGrant');
+  const level = useLevel();
+  const isStale = useStaleness() !== null;
+  const [made, setMade] = useState<{ readonly servers: string; readonly plan: SpreadPlan } | null>(null);
+  const refusal = describeRefusal();
+  const servers = cluster?.servers.map(({ id, metaRole }) => `${id} ${metaRole}`).join() ?? '';
+  const isLoaded = summary?.reading === null && summary.readingConsumers === null;
+  if (cluster && isLoaded && refusal === null && made?.servers !== servers)
+    setMade({ servers, plan: planSpread(cluster) });
+  return { plan: made?.plan ?? null, refusal, planAgain: () => setMade(null) };
+
+  function describeRefusal(): string | null {
+    if (level !== 'system') return t('refusals:needsSystemUser');
+    if (isStale) return t('refusals:linkNotLive');
+    if (grant !== null) return describeBlocker(t, { kind: 'granted', grant });
+    const blockers = cluster?.metas.flatMap(({ domain }) => blockersOf(cluster, domain, { complete: false }));
+    // A stream that is not in order is only left out.
+    const ofServers = blockers?.find((one) => !('streams' in one));
+    return ofServers ? describeBlocker(t, ofServers) : null;
+  }
+}
