@@ -31,7 +31,7 @@ test.describe('checklists', () => {
       await openHealthy(page, world, `servers/${server}`);
       await page.getByRole('link', { name: 'Maintenance…' }).press('Enter');
       await expect(page.getByRole('heading', { level: 1, name: `Maintenance of ${server}` })).toBeVisible();
-      await page.getByRole('radio', { name: 'Remove permanently' }).press('Space');
+      await page.getByRole('radio', { name: 'Replace or remove' }).press('Space');
       await expect(step(page, 'ready')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
       await expectClean(page);
 

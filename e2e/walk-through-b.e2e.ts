@@ -5,6 +5,7 @@ import { connectAs } from '../scripts/demo/client.mjs';
 import { holderOf, sampleServers } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';
 import { copyRow, goTo, openHealthy, serverRow, streamRow } from './support/console';
+import { expectRemoved, openRemoval } from './support/maintenance';
 import { expect, test } from './support/test';
 import { startWorld, type World } from './support/world';
 
@@ -178,9 +179,11 @@ async function oneGoes(page: Page, world: World) {
     await expect(copyRow(page, name)).toHaveAttribute('data-store', name === copies.leader ? 'leader' : 'complete');
 
   await goTo(page, 'meta');
-  await page.getByRole('button', { name: 'Remove server…' }).click();
-  await page.getByRole('dialog').getByLabel('Server', { exact: true }).selectOption(gone);
-  await confirm(page, `Remove ${gone}`, { typed: gone });
+  const removal = await openRemoval(page, { needsServer: false });
+  await removal.getByLabel('Confirmation').fill(gone);
+  await removal.getByRole('button', { name: `Remove ${gone}` }).click();
+  await expectRemoved(page);
+  await goTo(page, 'meta');
   const { meta_cluster: group } = await jszOf(world, await world.cluster.waitForMetaLeader());
   expect(group?.cluster_size).toBe(4);
   await expect(page.getByTestId('peer-row')).toHaveCount(4);

@@ -2,6 +2,7 @@ import { realisticName, realisticServers } from '../../scripts/demo/realistic.mj
 import { accountUsersOf } from '../../scripts/demo/users.mjs';
 import { chooseAction } from '../support/action-menu';
 import { goTo, waitForHealthy } from '../support/console';
+import { openRemoval } from '../support/maintenance';
 import { nameFaults } from '../support/name-faults';
 import { realisticPages } from '../support/realistic-pages';
 import { startService, stopServices } from '../support/service';
@@ -73,11 +74,10 @@ test('the realistic cluster, calm and with a server down', async ({ page, contex
     await saveAll('down', 'incident');
 
     await goTo(page, 'meta');
-    await page.getByRole('button', { name: 'Remove server…' }).click();
-    await expect(dialog.getByRole('rowheader').first()).toHaveText('Lost', settled);
+    const removal = await openRemoval(page, { needsServer: true });
+    await expect(removal.getByRole('rowheader').first()).toHaveText('Lost', settled);
     await save('down-remove-server');
-    await expect(dialog.getByLabel('Confirmation')).toBeInViewport({ ratio: 1 });
-    await page.keyboard.press('Escape');
+    await expect(removal.getByLabel('Confirmation')).toBeInViewport({ ratio: 1 });
 
     // Removing a peer needs a server for the new replica.
     await world.cluster.add(`${realisticName}-${realisticServers.length}`);

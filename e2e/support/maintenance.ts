@@ -27,3 +27,16 @@ export async function proceedTo(page: Page, wanted: string | Locator, press = pr
     await offered.waitForElementState('hidden', patient);
   }
 }
+
+export const replacement = (page: Page) => page.getByTestId('replacement');
+
+/** Follows the link to a dead server's replacement. Returns the plan of its removal. */
+export async function openRemoval(page: Page, { needsServer }: { needsServer: boolean }): Promise<Locator> {
+  await page.getByRole('link', { name: /^Replace / }).click(patient);
+  if (needsServer) await page.getByRole('button', { name: 'Remove it without a new server…' }).click(patient);
+  return page.getByTestId('removal');
+}
+
+export async function expectRemoved(page: Page) {
+  await expect(replacement(page)).toContainText('is not a peer of the meta group', patient);
+}

@@ -148,6 +148,14 @@ export const parts = {
     what: 'Restarts through the pages under traffic: no message lost or doubled, no long pause, no webhook message',
     ...checks('maintenance.check'),
   },
+  replacement: {
+    what: 'The four fates of a dead server on 2.15 and 2.10: from its incident to "Healthy" in eight clicks, under traffic',
+    ...checks('replacement.check'),
+  },
+  spread: {
+    what: 'Spreading replicas to a new server under traffic, with the page closed half-way',
+    ...checks('spread.check'),
+  },
   'automation/gate': {
     what: 'The example scripts under traffic; no second grant after a lag, an expiry, a dead script or a killed service',
     ...checks('automation/gate'),

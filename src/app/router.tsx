@@ -68,6 +68,7 @@ export function makeRouter(Root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/servers', () => <pages.ServersPage />),
     at('/c/$cluster/servers/$server', ({ server }) => <pages.ServerPage server={server} />),
     at('/c/$cluster/servers/$server/maintenance', maintenance('restart')),
+    at('/c/$cluster/servers/$server/replace', maintenance('remove')),
     at('/c/$cluster/servers/$server/take-out', maintenance('remove')),
     at('/c/$cluster/rolling-restart', maintenance('restart')),
     at('/c/$cluster/placement', () => <pages.PlacementPage />),

@@ -19,6 +19,7 @@ import { MissingAccess } from './access/missing-access';
 import { isBlocked, lacksAccess } from './blocked';
 import { ConsequenceTable } from './consequence-table';
 import { describeEffect } from './effect-text';
+import { ReplaceInstead } from './replacement/replace-instead';
 import { VerifyFirst } from './verification/verify-first';
 
 /** Shows a command's consequences and the checks made. The exact request is folded. */
@@ -33,6 +34,7 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
     return (
       <>
         <Refused command={plan.command} reason={permit.reason} />
+        {plan.command.kind === 'streamPeerRemove' && <ReplaceInstead server={plan.command.server} />}
         {permit.reason === 'leaderDamaged' && <VerifyFirst plans={[plan]} />}
       </>
     );

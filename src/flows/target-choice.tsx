@@ -66,12 +66,6 @@ export function TargetChoice({ command, plan, targets, onChange }: TargetChoiceP
       const value = String(command.replicas);
       return <Select label={t('actions:replicaCount')} value={value} options={options} onValue={choose} />;
     }
-    case 'serverRemove': {
-      const choose = ({ target }: TargetOption) =>
-        onChange({ ...command, target, givenUp: { streams: 0, accounts: [] } });
-      const value = targetText(command.target);
-      return <TargetSelect label={t('actions:targetServer')} value={value} targets={targets} onChoose={choose} />;
-    }
     case 'metaRescue':
       return <RescueChecks command={command} onChange={onChange} />;
     case 'consumerPause':
@@ -82,6 +76,7 @@ export function TargetChoice({ command, plan, targets, onChange }: TargetChoiceP
       return <PurgeChoice command={command} onChange={onChange} />;
     case 'messageDelete':
       return <EraseChoice command={command} onChange={onChange} />;
+    case 'serverRemove':
     case 'streamCreate':
     case 'streamRestore':
     case 'streamUpdate':

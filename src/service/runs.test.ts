@@ -198,6 +198,15 @@ it('the leaders of a server are moved by one run at a time', async () => {
   expect(await bob.ask('moveLeaders', { server: 'n1', steps })).toEqual(err('taken'));
 });
 
+it('spreading stops for a maintenance, and is still listed after a restart', async () => {
+  const { ann, bob, sent, finish, disk } = await service();
+  await ann.ask('spreadReplicas', { moves: ['A', 'B'].map((name) => ({ stream: keyOf(name), from: 'n1' })) });
+  await bob.ask('takeStopGrant', { server: 'n2', holder: '', until: at(3_600_000) });
+  await finish();
+  expect(sent).toHaveLength(1);
+  expect((await service(disk)).bob.runs()).toMatchObject([{ task: { kind: 'spread' }, state: 'stopped' }]);
+});
+
 describe('a maintenance', () => {
   const note = { id: null, server: 'n2', search: { prepared: 'n2' }, progress: { done: 2, of: 6 } };
 

@@ -45,6 +45,7 @@ export interface Flows {
   readonly ConsumerControls?: ComponentType<{ readonly consumer: ConsumerModel; readonly isPaused: boolean }>;
   readonly UnpinAction?: ComponentType<{ readonly consumer: ConsumerKey; readonly group: string }>;
   readonly ServerActions?: ComponentType<{ readonly server: ServerModel }>;
+  readonly ReplaceLink?: ComponentType<{ readonly server: string }>;
   /** Withdraws the mute of a server's maintenance. */
   readonly CancelMute?: ComponentType<{ readonly server: ServerName }>;
   /** Acknowledges, mutes or accepts an incident. */
@@ -117,6 +118,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   BalanceActions: asks('moveLeaders'),
   FleetActions: asks('evacuate'),
   MaintenanceScreen: asks('evacuate'),
+  ReplaceLink: runs('serverRemove'),
   CancelMute: asks('triage'),
   AccountActions: asks('connectAccount'),
   AccountSignIn: asks('query:consumerDetail'),

@@ -55,7 +55,7 @@ export function overviewHeadline(t: Translate, input: OverviewHeadlineInput): Ov
   const risks = [...(summary.reading === null ? streamRisks(t, summary) : []), ...metaNextLoss(t, input)];
   const verdict = verdictOf(input, wrong.length > 0, gaps.length > 0);
   const [reasons, notes] = wrong.length > 0 ? [wrong, gaps] : [gaps, []];
-  const fallback = verdict === 'healthy' ? allUp(t, summary) : t('overview:sentence.details');
+  const fallback = verdict === 'healthy' ? allUp(t, summary) : lesserTrouble(t, summary);
   return {
     ...worded(verdict),
     reason: reasons[0] ?? fallback,
@@ -82,6 +82,10 @@ function verdictOf({ summary, problems }: OverviewHeadlineInput, isWrong: boolea
   if (mark === 'busy') return 'settling';
   if (reading !== null || readingConsumers !== null || problems === null) return 'checking';
   return mark === 'unknown' || hasGaps || uncertain > 0 ? 'unknown' : 'healthy';
+}
+
+function lesserTrouble(t: Translate, { underReplicated: count }: Summary): string {
+  return count > 0 ? t('overview:sentence.underReplicated', { count }) : t('overview:sentence.details');
 }
 
 function allUp(t: Translate, { servers, streams, listing }: Summary): string {

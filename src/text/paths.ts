@@ -51,6 +51,8 @@ export const paths = {
   server: (cluster: string, server: ServerName, search?: Search) => place(cluster, ['servers', server], search),
   maintenance: (cluster: string, server: ServerName, search?: Search) =>
     place(cluster, ['servers', server, 'maintenance'], search),
+  /** `server`: its name or, if that is unknown, its peer id. */
+  replace: (cluster: string, server: string) => place(cluster, ['servers', server, 'replace'], { away: 'yes' }),
   rollingRestart: (cluster: string, search?: Search) => place(cluster, ['rolling-restart'], search),
   lag: (cluster: string, search?: Search) => place(cluster, ['lag'], search),
   streams: (cluster: string, search?: Search) => place(cluster, ['streams'], search),

@@ -52,7 +52,7 @@ const faults: Readonly<Record<string, Fault>> = {
   },
   'a full stream': {
     cause: (cluster) => fill(cluster, { name: 'FULL', max_msgs: 10, discard: 'new' }),
-    cli: 'stream --stream FULL --msgs-warn 8 --msgs-critical 9',
+    cli: 'stream --stream FULL --peer-expect 3 --msgs-warn 8 --msgs-critical 9',
     finding: 'streamFull',
     codes: { cli: 2, service: 1, look: 1 },
   },
@@ -66,7 +66,7 @@ const faults: Readonly<Record<string, Fault>> = {
     },
     cli: 'consumer --stream WORK --consumer worker --outstanding-ack-critical 2',
     finding: 'consumerStalled',
-    codes: { cli: 2, service: 1, look: 1 },
+    codes: { cli: 2, service: 1, look: 3 },
   },
 };
 
@@ -74,8 +74,9 @@ test.afterEach(() => stopServices());
 
 for (const [name, { cause, cli, finding, codes }] of Object.entries(faults)) {
   test(`conclave check beside nats server check: ${name}`, async () => {
-    const { cluster, dispose } = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
-    afterServices(dispose);
+    const world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
+    afterServices(() => world.dispose());
+    const { cluster } = world;
     await fill(cluster, { name: 'ORDERS' });
     const url = clientUrl(cluster.server('n1'));
     const { conclave } = await serveForScripts(cluster, { urls: [url] });

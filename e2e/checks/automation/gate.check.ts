@@ -73,7 +73,8 @@ test('the shell example upgrades five servers under traffic', async () => {
     },
   );
 
-  for (const name of names) expect((await cluster.monitor(name, '/varz')).version).toMatch(/^2\.15/);
+  for (const name of names)
+    expect(await cluster.monitor(name, '/varz')).toHaveProperty('version', expect.stringMatching(/^2\.15/));
   await expectEachOnce();
   expect(receiver.requests.map(({ body }) => body)).toEqual([]);
   await cluster.kill('n5');
@@ -81,8 +82,9 @@ test('the shell example upgrades five servers under traffic', async () => {
 });
 
 test('two scripts for a StatefulSet take turns, on 2.10 and without a user of the account', async () => {
-  const { cluster, dispose } = await startWorld({ isRealistic: true, traffic: true, line: '2.10' });
-  afterServices(dispose);
+  const world = await startWorld({ isRealistic: true, traffic: true, line: '2.10' });
+  afterServices(() => world.dispose());
+  const { cluster } = world;
   const expectEachOnce = await startCountedTraffic(cluster, { A: 3 });
   const { env, receiver, conclave } = await serveWithWebhook(cluster, []);
   const events: string[] = [];
@@ -108,8 +110,9 @@ test('two scripts for a StatefulSet take turns, on 2.10 and without a user of th
 });
 
 test('no second server is released', async ({ page }) => {
-  const { cluster, dispose } = await startWorld({ fill: false, separateRoutes: true });
-  afterServices(dispose);
+  const world = await startWorld({ fill: false, separateRoutes: true });
+  afterServices(() => world.dispose());
+  const { cluster } = world;
   const expectEachOnce = await startCountedTraffic(cluster, { A: 3, WIDE: 5 });
   const { service, conclave } = await serveForScripts(cluster, { urls: [clientUrl(cluster.server('n5'))] });
   const succeeds = async (words: string) => expect(await conclave(`maintenance ${words}`)).toMatchObject({ code: 0 });

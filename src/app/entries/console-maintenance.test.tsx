@@ -2,7 +2,9 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
-import { openConsole, until } from '../../testing/console';
+import { serverName } from '../../domain/base/ids';
+import { serverDownId } from '../../domain/cluster/diagnosis/subjects';
+import { openConsole, pass, until } from '../../testing/console';
 import { addStream, generateCluster, nodeOf, restart } from '../../testing/scripted-server/cluster';
 import { writing } from './flows';
 
@@ -67,5 +69,66 @@ describe('the mute of a maintenance that was left', () => {
     await goTo('servers');
     nodeOf(cluster, 'n3').up = false;
     await until(() => expect(lastMute().textContent).toContain('No longer muted'));
+  });
+});
+
+it('a second server is not prepared until the maintenance of the first is cancelled', async () => {
+  const { goTo } = await openConsole(code, threeServers(), maintenance);
+  await press('Continue');
+  await reach('safe');
+  await goTo('servers/n2/maintenance');
+  await reach('wait');
+  expect(verdict().textContent).toContain('n3 is in maintenance');
+  await press('Cancel that maintenance');
+  await press('Continue');
+  await reach('safe');
+});
+
+describe('the replacement of a server', () => {
+  const page = () => screen.getByTestId('replacement');
+  const shows = (state: string) => until(() => expect(page().dataset['state']).toBe(state));
+
+  async function withDeadServer(place: string) {
+    const cluster = threeServers();
+    cluster.imports.add('APP');
+    const orders = addStream(cluster, 'APP', 'ORDERS', ['n1', 'n2', 'n3'], { consumers: ['worker'] });
+    addStream(cluster, 'APP', 'ONLY', ['n3'], { consumers: ['reader'] });
+    await openConsole(code, cluster, place);
+    await pass(3000);
+    nodeOf(cluster, 'n3').up = false;
+    return { cluster, orders };
+  }
+
+  it.each(['meta', 'servers/n3', 'overview?incident=' + serverDownId(serverName('n3'))])(
+    'is offered at %s',
+    async (place) => {
+      await withDeadServer(place);
+      const link = await until(() => screen.getByText(/^Replace (n3|this server)…/));
+      expect(link.getAttribute('href')).toContain('/servers/n3/replace');
+    },
+  );
+
+  it('asks for a server first, names the loss, and notices the new one', async () => {
+    const { cluster } = await withDeadServer('servers/n3/maintenance?mode=remove');
+    await shows('needsServer');
+    await until(() => expect(page().textContent).toMatch(/Lost with its disk: APP\/ONLY.*ONLY\/reader/));
+    expect(screen.queryByLabelText('Confirmation')).toBeNull();
+    cluster.nodes.set('n4', nodeOf(generateCluster({ servers: 4, streams: 0, accounts: 0 }), 'n4'));
+    cluster.metaMembers.push('n4');
+    await shows('away');
+    await until(() => screen.getByText('Type n3 1 to confirm'));
+  });
+
+  it('ends only when a server that has returned is refilled', async () => {
+    const { cluster, orders } = await withDeadServer('servers/n3/take-out');
+    await shows('needsServer');
+    orders.lastSeq += 50_000;
+    orders.behind.set('n3', 50_000);
+    restart(cluster, 'n3');
+    await pass(15_000);
+    await shows('refill');
+    expect(page().textContent).toContain('Streams: 1 of 2');
+    orders.behind.clear();
+    await shows('done');
   });
 });

@@ -74,9 +74,8 @@ describe('the console during a failure', () => {
   it('keeps the plan and the typed confirmation of a removal while another server is late', async () => {
     const cluster = demoCluster();
     addStream(cluster, 'APP', 'SHARED', ['n2', 'n3']);
-    await openConsole(code, cluster, 'meta');
+    await openConsole(code, cluster, 'servers/n3/take-out');
     nodeOf(cluster, 'n3').up = false;
-    fireEvent.click(await until(() => screen.getByText('Remove server…')));
     const wanted = await until(() => /Type (n3 \d+) to confirm/.exec(document.body.textContent)![1]);
     fireEvent.change(screen.getByLabelText('Confirmation'), { target: { value: wanted } });
     const isDisabled = () =>
@@ -84,7 +83,7 @@ describe('the console during a failure', () => {
     await until(() => expect(isDisabled()).toBe(false));
 
     nodeOf(cluster, 'n2').up = false;
-    await until(() => within(marked('peer-row', '[data-server="n2"][data-state="unknown"]')).getByText('late'));
+    await until(() => expect(textOf('answered')).toContain('1 late'));
     await pass(1500);
     expect(screen.getByLabelText<HTMLInputElement>('Confirmation').value).toBe(wanted);
     expect(isDisabled()).toBe(false);

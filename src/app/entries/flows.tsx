@@ -42,6 +42,7 @@ const flows: Required<Flows> = {
   ResumeRun: part(async () => (await import('../../flows/resume-run')).ResumeRun),
   SaveExpected: part(async () => (await import('../../flows/expected/save-expected')).SaveExpected),
   ServerActions: part(async () => (await import('../../flows/actions')).ServerActions),
+  ReplaceLink: part(async () => (await import('../../flows/replacement/replace-link')).ReplaceLink),
   StreamActions: part(async () => (await import('../../flows/stream-actions')).StreamActions),
   TriageActions: part(async () => (await import('../../flows/triage-actions')).TriageActions),
   HoldUp: part(async () => (await import('../../pages/streams/hold-up/hold-up')).HoldUp),

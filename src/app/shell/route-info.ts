@@ -56,7 +56,7 @@ export function parseRoute(pathname: string): RouteInfo {
     case 'rolling-restart':
       return { cluster, screen: 'servers', rest: [], part: screen };
     case 'servers':
-      if (first === undefined || (second !== 'maintenance' && second !== 'take-out')) break;
+      if (first === undefined || !['maintenance', 'replace', 'take-out'].includes(second)) break;
       return { cluster, screen, rest: [first], part: 'maintenance' };
     case 'streams': {
       if (first === undefined || sub === undefined) break;

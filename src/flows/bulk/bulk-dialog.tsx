@@ -15,6 +15,7 @@ import { Select, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { GuardedButton } from '../guard/guarded-button';
+import { ReplaceInstead } from '../replacement/replace-instead';
 import { RunNotice } from '../run-notice';
 import { isTypedAs } from '../typed-confirmation';
 import { VerifyFirst } from '../verification/verify-first';
@@ -138,6 +139,9 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
         {run === null && isPlanned && <MissingAccess accounts={inaccessible} onConnected={() => planAgain({})} />}
         {isPlanned && count === 0 && inaccessible.length === 0 && (
           <Notice tone="warn" title={t('bulk:nothing')} announce />
+        )}
+        {run === null && isPlanned && count < planned.length && action.kind === 'streamPeerRemove' && (
+          <ReplaceInstead server={action.server} />
         )}
         {isReady && [...consequences, t('bulk:how')].map((sentence) => <p key={sentence}>{sentence}</p>)}
         {isReady && <VerifyFirst plans={allowed.map(({ plan }) => plan)} />}

@@ -33,7 +33,6 @@ export function describeChecklistStep(
   { server, now }: StepContext,
 ): readonly string[] {
   const name = { server: literal(server ?? '') };
-  if (step.id === 'copies' && step.hidden) return [t('checks:replicas.unknown', name)];
   if (step.state === 'unknown') return [t('checks:unknown')];
   switch (step.id) {
     case 'ready':
@@ -50,7 +49,7 @@ export function describeChecklistStep(
     case 'leaders':
       return describeLeadersStep(t, step);
     case 'copies':
-      return describeReplicasStep(t, step, name);
+      return describeReplicasStep(t, step);
     case 'meta':
       return [t('checks:meta.open', name)];
     case 'stop':
@@ -96,12 +95,8 @@ function describeLeadersStep(t: Translate, { streams, staying, leadsMeta }: Step
   ];
 }
 
-function describeReplicasStep(
-  t: Translate,
-  { verdict, moving, staying }: StepOf<'copies'>,
-  name: { readonly server: string },
-): readonly string[] {
-  if (verdict.kind === 'notKnown') return [t('checks:replicas.stoppedEarly', name)];
+function describeReplicasStep(t: Translate, { verdict, moving, staying }: StepOf<'copies'>): readonly string[] {
+  if (verdict.kind === 'notKnown') return [t('checks:unknown')];
   const left = describeRemaining(t, verdict);
   return [
     ...(left === null ? [] : [withLabel(t('checks:replicas.remaining'), left)]),

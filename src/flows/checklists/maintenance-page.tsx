@@ -1,7 +1,11 @@
 import { clsx } from 'clsx';
 import { useId } from 'react';
 import { maintenanceModes, type MaintenanceMode } from '../../domain/actions/checklists/maintenance';
+import { newHomes } from '../../domain/actions/checklists/replacement';
+import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
+import { isChanging, peersOf } from '../../domain/actions/preconditions/group';
 import type { ServerName } from '../../domain/base/ids';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { useMutedServers } from '../../state/cluster/use-muted-servers';
 import { useCluster } from '../../state/cluster/use-rows';
 import { literal } from '../../text/literal';
@@ -12,6 +16,8 @@ import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { OmittedConsumers } from '../../widgets/poll-coverage';
 import { ServerMuteNotice } from '../../widgets/server-mute';
+import { AddServer } from '../replacement/add-server';
+import { ReplacementPage } from '../replacement/replacement-page';
 import { CancelMute } from './cancel-mute';
 import { Comparison } from './comparison';
 import { CurrentStep } from './current-step';
@@ -34,6 +40,7 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
   const hasBegun = state?.choices.since != null;
   const isSettled = state !== null && (state.current === null || state.current.id === 'balance');
   const isNoneChosen = state !== null && !hasBegun && state.order.length > 0 && state.server === null;
+  if (name !== null && state?.isReplacement) return <ReplacementPage name={name} state={state} />;
   return (
     <Page
       title={name === null ? t('checks:restart.title') : t('checks:title', { server: literal(name) })}
@@ -60,6 +67,9 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
               data-state={state.current === null ? 'ended' : hasBegun ? 'open' : 'plan'}
             >
               <div className="flex min-w-0 flex-col gap-4 @3xl:col-start-2">
+                {state.choices.mode === 'remove' && state.server !== null && (
+                  <MissingServer cluster={state.cluster} server={state.server} />
+                )}
                 <CurrentStep state={state} name={name ?? state.server?.name ?? null} />
                 {isSettled && <Comparison state={state} />}
                 {!isSettled && state.cluster.link === 'live' && state.server !== null && state.impact !== null && (
@@ -88,6 +98,26 @@ function OtherMutes({ name, state }: { readonly name: ServerName | null; readonl
         <CancelMute server={mute.server} />
       </ServerMuteNotice>
     ));
+}
+
+/** Says before the first step what would block a later one. */
+function MissingServer({
+  cluster,
+  server: { name },
+}: {
+  readonly cluster: EvacuationCluster;
+  readonly server: ServerModel;
+}) {
+  const { t } = useTranslation();
+  const held = cluster.streams.filter((one) => !isChanging(one) && peersOf(one).includes(name));
+  const { homeless } = newHomes(cluster, cluster.link === 'live' ? held : [], name);
+  return (
+    homeless.length > 0 && (
+      <Notice tone="warn" title={t('replace:add.title')}>
+        <AddServer homeless={homeless} />
+      </Notice>
+    )
+  );
 }
 
 function ModeChoice({ name, state }: { readonly name: ServerName; readonly state: MaintenanceState }) {

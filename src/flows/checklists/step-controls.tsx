@@ -2,7 +2,6 @@ import { useState } from 'react';
 import { isSameTask, phaseOfRun } from '../../domain/runs/run';
 import { controlRun, useRuns } from '../../state/actions/use-runs';
 import { useEngine } from '../../state/engine/engine-context';
-import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
@@ -136,7 +135,6 @@ function RemoveButton({ server: { name, domain }, offered, onSent }: RemoveButto
     <CommandButton
       command={offered ? { kind: 'serverRemove', domain, target, givenUp: { streams: 0, accounts: [] } } : null}
       name={domain}
-      targets={[{ target, label: literal(name) }]}
       onSent={onSent}
     />
   );

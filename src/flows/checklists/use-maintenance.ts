@@ -17,6 +17,7 @@ import { assetsOf, tagOf } from '../../domain/actions/checklists/stop-impact';
 import { domainName, serverName, type AccountId, type ServerName, type StreamKey } from '../../domain/base/ids';
 import { localMs, serverMs, type DurationMs } from '../../domain/base/time';
 import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
+import { isNotResponding } from '../../domain/cluster/model/presence';
 import type { Run } from '../../domain/runs/run';
 import { useIsAccountReachable } from '../../state/account/use-access';
 import { useEvacuationCluster } from '../../state/actions/use-evacuation';
@@ -42,6 +43,7 @@ const mutePeriods: Readonly<Record<MaintenanceMode, DurationMs>> = {
 
 const anyText = v.fallback(v.string(), '');
 const notBegun = {
+  away: '',
   since: '',
   before: '',
   led: '',
@@ -61,6 +63,8 @@ const search = v.object({
   mode: searchChoice(['', ...maintenanceModes]),
   domain: searchText(''),
   skip: anyText,
+  /** The server was seen down without having been prepared. */
+  away: searchText(''),
   since: searchText(''),
   before: searchText(''),
   /** The tag of a server, and how many leaders had to leave it. */
@@ -122,6 +126,10 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   useEffect(() => {
     if (verified !== null && verified !== url.verified) set({ verified });
   }, [verified, url.verified, set]);
+  const isGone = mode === 'remove' && derived?.cluster.link === 'live' && isGoneUnprepared(derived, derived.choices);
+  useEffect(() => {
+    if (isGone && url.prepared === '') set({ away: 'yes' });
+  }, [isGone, url.prepared, set]);
   const note =
     derived?.choices.since == null ? null : { server: name, search: { ...url, mode }, progress: progressOf(derived) };
   const cancelRun = useMaintenanceRun(note, () => set(notBegun));
@@ -191,6 +199,9 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
 
   return {
     ...derived,
+    consumers,
+    /** There is nothing left to prepare, so the page follows the server's replacement instead. */
+    isReplacement: isGone || (mode === 'remove' && url.away !== ''),
     domain,
     balance,
     begin,
@@ -215,6 +226,14 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
     skip: (servers: readonly ServerName[]) => set({ skip: selectionText(servers) }),
     onBalanced: (count: number | 'skipped') => set({ balanced: String(count) }),
   };
+}
+
+function isGoneUnprepared({ server, steps }: Maintenance, { since }: MaintenanceChoices): boolean {
+  if (server === null) return since === null;
+  return (
+    isNotResponding(server.presence) &&
+    (since === null || steps.some((step) => step.id === 'copies' && !isPassed(step)))
+  );
 }
 
 function progressOf({ steps, current }: Maintenance): Run['progress'] {

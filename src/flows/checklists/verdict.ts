@@ -23,10 +23,8 @@ const maxNamesShown = 4;
 export function verdictOf(t: Translate, state: MaintenanceState, context: StepContext): MaintenanceVerdict {
   const { current: step, choices, server, impact, cluster } = state;
   const name = { server: literal(context.server ?? '') };
-  if (step === null && choices.mode === 'remove') {
-    const isKnown = server !== null || choices.since !== null;
-    return { kind: 'removed', tone: 'ok', sentences: [t(isKnown ? 'checks:removed' : 'checks:notListed')] };
-  }
+  if (step === null && choices.mode === 'remove')
+    return { kind: 'removed', tone: 'ok', sentences: [t('checks:removed')] };
   if (step === null)
     return { kind: 'ended', tone: 'ok', sentences: [t('checks:whole.done'), ...remarks(t, state, name)] };
   if (server === null && choices.server !== null && choices.mode !== 'remove' && cluster.link === 'live')

@@ -29,5 +29,6 @@ export function checkText({ status, cluster, reason, details, incidents, notJudg
     ),
     ...(notJudged.length === 0 ? [] : ['Not judged:', ...notJudged.map((line) => `  ${line}`)]),
   ];
-  return lines.join('\n').replaceAll('|', '¦');
+  // A finding with two causes is in two incidents.
+  return [...new Set(lines)].join('\n').replaceAll('|', '¦');
 }

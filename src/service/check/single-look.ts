@@ -1,13 +1,17 @@
 import { once } from 'node:events';
+import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { maxFindingsPerRule } from '../../domain/cluster/diagnosis/diagnosis';
-import { isDegraded } from '../../domain/cluster/diagnosis/incident';
+import type { Finding } from '../../domain/cluster/diagnosis/finding';
+import { isLongLived } from '../../domain/cluster/model/consumer-plan';
 import { DiagnosisModule } from '../../engine/modules/diagnosis/module';
 import type { SessionHolder } from '../../engine/session/session-holder';
 import { err, ok, type Result } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import { englishTranslator } from '../../text/english';
 import { describeFinding } from '../../text/findings/finding-text';
+import { nameList } from '../../text/name-list';
+import type { Translate } from '../../text/translator';
 import { incidentJson } from '../api/rows';
 import { verdictJson } from '../api/verdict';
 import { readClusters } from '../clusters/read-clusters';
@@ -19,8 +23,10 @@ import { checkReport, type CheckReport } from './report';
 
 const lookEvery: DurationMs = 100;
 
+const maxNamesShown = 10;
+
 const needsService = [
-  'What takes minutes to show, such as a growing backlog, a stuck catch-up, a restart loop or a disk that fills.',
+  'What takes minutes to show, such as a stalled consumer, a growing backlog, a stuck catch-up, a restart loop or a disk that fills.',
   'Lost messages and missing streams, which need an earlier state. For all rules, and for mutes, use --service.',
 ];
 
@@ -46,23 +52,35 @@ export async function singleLook(
   }
 }
 
-export function reportOfLook(holder: SessionHolder): CheckReport {
+function reportOfLook(holder: SessionHolder): CheckReport {
   const t = englishTranslator();
   const verdict = verdictJson(t, holder);
+  const incidents = [...(holder.view?.rows('incidents')?.values() ?? [])];
   const suspected = (holder.session?.modules?.get(DiagnosisModule).suspected ?? []).filter(
     ({ severity }) => severity !== 'advice',
   );
-  const titles = suspected.map(
-    (one) => `Seen, but it counts only if it lasts: ${describeFinding(t, one).title} (${one.severity} ${one.code}).`,
+  const describe = (one: Finding) => `${describeFinding(t, one).title} (${one.code})`;
+  const grave = [...suspected.filter(({ severity }) => severity !== 'P3').map(describe), ...standstills(t, holder)];
+  const titles = [...grave, ...suspected.filter(({ severity }) => severity === 'P3').map(describe)].map(
+    (title) => `Seen, but it counts only if it lasts: ${title}.`,
   );
-  const [worst] = suspected;
-  const isInDoubt = verdict.status === 'good' && isDegraded({ worst: worst?.severity ?? null });
+  const isInDoubt = verdict.status === 'good' && grave.length > 0;
   return checkReport(
     {
       ...verdict,
       ...(isInDoubt && { status: 'unknown', verdict: 'unknown', reason: titles[0] ?? '' }),
       notJudged: [...titles.slice(0, maxFindingsPerRule.other), ...verdict.notJudged, ...needsService],
     },
-    [...(holder.view?.rows('incidents')?.values() ?? [])].map((one) => incidentJson(t, one)),
+    incidents.map((one) => incidentJson(t, one)),
   );
+}
+
+/** Their rule has to watch them for a minute before it suspects them. */
+function standstills(t: Translate, { view }: SessionHolder): readonly string[] {
+  const names = [...(view?.model.consumers.values() ?? [])]
+    .filter(({ delivery, config }) => delivery !== 'open' && config !== null && isLongLived(config))
+    .map(({ stream, name }) => `${streamPlace(stream).name}/${name}`);
+  return names.length === 0
+    ? []
+    : [`no progress of ${nameList(t, names, maxNamesShown)} (consumerStalled, consumerUnbound)`];
 }

@@ -8,7 +8,8 @@ import { leadersStep } from '../../domain/actions/checklists/steps';
 import { isHeldBy, type StopGrant } from '../../domain/actions/checklists/stop-grant';
 import { stopImpactOf, type StopImpact } from '../../domain/actions/checklists/stop-impact';
 import { evacuationClusterOf, type EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
-import { leaderOf } from '../../domain/actions/preconditions/group';
+import { leaderOf, peersOf } from '../../domain/actions/preconditions/group';
+import { compare } from '../../domain/base/count';
 import { serverName, streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { ConsumerModel, ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isInService } from '../../domain/cluster/model/presence';
@@ -172,4 +173,14 @@ export function judgeReturn(t: Translate, scene: GateScene): Result<GateScene, G
     );
   const blockers = recoveryBlockers(cluster, consumers, server);
   return blockers.length > 0 ? err(waiting(...blockers.map((one) => describeBlocker(t, one)))) : ok(scene);
+}
+
+/** One poll cannot tell a replica that has just stopped from messages in flight. Each must have what its leader had before. */
+export function judgeProgress(t: Translate, before: GateScene, after: GateScene): Result<GateScene, GateAnswer> {
+  const streams = after.cluster.streams.filter((stream) => {
+    const wanted = before.view.model.streams.get(stream.key)?.state?.lastSeq ?? 0;
+    const isBehind = stream.replicas.some(({ state }) => state !== null && compare(state.lastSeq, wanted) < 0);
+    return isBehind && peersOf(stream).includes(after.server.name);
+  });
+  return streams.length > 0 ? err(waiting(describeBlocker(t, { kind: 'notWhole', streams }))) : ok(after);
 }

@@ -107,8 +107,8 @@ describe('begin', () => {
 
   it('notices a replica that has fallen behind since the last poll', async () => {
     const { orders, begin } = await service();
-    orders.lastSeq += 50_000;
-    orders.behind.set('n3', 50_000);
+    orders.lastSeq += 3;
+    orders.behind.set('n3', 3);
     expect(await begin('n2')).toMatch(/^waiting: .*APP\/ORDERS/);
   });
 

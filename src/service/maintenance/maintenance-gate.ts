@@ -1,13 +1,16 @@
 import { freshRound } from '../../commands/fresh-round';
 import type { OpName, Ops } from '../../contract/contract';
+import type { StopGrant } from '../../domain/actions/checklists/stop-grant';
 import { assetsOf, type StopImpact } from '../../domain/actions/checklists/stop-impact';
 import { localMs, type DurationMs, type LocalMs } from '../../domain/base/time';
 import type { Person } from '../../domain/session/access/roles';
 import { sessionDispatch } from '../../engine/dispatch';
 import { ActionsModule } from '../../engine/modules/actions/module';
+import { MaintenanceModule } from '../../engine/modules/maintenance/module';
 import type { SessionHolder } from '../../engine/session/session-holder';
 import { err, ok, type Result } from '../../lib/result';
 import { Serial } from '../../lib/serial';
+import { sleep } from '../../lib/waiting';
 import { literal } from '../../text/literal';
 import { nameList } from '../../text/name-list';
 import type { Translate } from '../../text/translator';
@@ -15,6 +18,7 @@ import { grantJson } from '../api/rows';
 import type { BeginRequest, EndRequest, GateBody } from '../api/schemas';
 import {
   describeStop,
+  judgeProgress,
   judgeReturn,
   judgeStop,
   leadersOn,
@@ -27,6 +31,8 @@ import {
 
 /** A script that has not asked for this long has ended (ms). */
 const patience: DurationMs = 15_000;
+/** A follower that keeps up stores a message within this time of its leader (ms). */
+const inFlightFor: DurationMs = 1000;
 /** Runs in a row that leave no fewer leaders, after which those count as unmovable. */
 const maxFruitlessRuns = 3;
 
@@ -71,11 +77,14 @@ export class MaintenanceGate {
   cancel(person: Person, request: EndRequest): Promise<GateBody> {
     return this.#answer(async () => {
       if (this.#turn && isSameScript(this.#turn, request)) this.#turn = null;
-      const isFreed = await this.#free(person, request, true);
-      return isFreed
-        ? { state: 'done', reasons: [`The maintenance of ${literal(request.server)} is cancelled.`] }
-        : notStored;
+      const isHeld = this.#held !== undefined && isSameScript(this.#held, request);
+      const reason = isHeld ? `The maintenance of ${literal(request.server)} is cancelled.` : 'There is no such grant.';
+      return (await this.#free(person, request, true)) ? { state: 'done', reasons: [reason] } : notStored;
     });
+  }
+
+  get #held(): StopGrant | undefined {
+    return this.holder.session?.modules?.get(MaintenanceModule).grant;
   }
 
   get #now(): LocalMs {
@@ -84,11 +93,7 @@ export class MaintenanceGate {
 
   #answer(step: () => Promise<GateAnswer>): Promise<GateBody> {
     this.#watchConsumers();
-    return this.#requests.run(async () => {
-      const answer = await step();
-      const [grant] = this.holder.view?.rows('stopGrant')?.values() ?? [];
-      return { ...answer, grant: grantJson(grant) };
-    });
+    return this.#requests.run(async () => ({ ...(await step()), grant: grantJson(this.#held) }));
   }
 
   /** Judges the latest model and, if that is good, one that is read now: a server may have died since the last poll. */
@@ -96,15 +101,22 @@ export class MaintenanceGate {
     { server }: EndRequest,
     judge: (scene: GateScene) => Promise<Result<Value, GateAnswer>>,
   ): Promise<Result<Value, GateAnswer>> {
-    const look = async () => {
-      const scene = sceneOf(this.holder, server);
-      return scene.ok ? judge(scene.value) : scene;
-    };
-    const first = await look();
-    if (!first.ok) return first;
+    const latest = sceneOf(this.holder, server);
+    const judged = latest.ok ? await judge(latest.value) : latest;
+    if (!judged.ok) return judged;
+    const before = await this.#readNow(server);
+    if (!before.ok) return before;
+    await sleep(this.holder.engine.clock, inFlightFor);
+    const after = await this.#readNow(server);
+    const steady = after.ok ? judgeProgress(this.t, before.value, after.value) : after;
+    return steady.ok ? judge(steady.value) : steady;
+  }
+
+  async #readNow(server: string): Promise<Result<GateScene, GateAnswer>> {
     const deps = this.holder.session?.modules?.get(ActionsModule).commandDeps();
     await this.#ask(null, 'refresh', null);
-    return deps && (await freshRound(deps, { kind: 'meta' })) ? look() : err(waiting('A server is late.'));
+    const isLate = deps !== undefined && (await freshRound(deps, { kind: 'meta' })) === null;
+    return isLate ? err(waiting('A server is late.')) : sceneOf(this.holder, server);
   }
 
   async #prepare(person: Person, scene: GateScene, request: BeginRequest): Promise<Result<SafeStop, GateAnswer>> {

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { rescueChecks, type Command, type CommandKind } from '../../domain/actions/commands/command';
+import { domainName } from '../../domain/base/ids';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import { isProblem, type Incident } from '../../domain/cluster/diagnosis/incident';
@@ -72,11 +73,13 @@ export async function openConclave({ line, cluster }: Stage, commands: NonNullab
 
   const aidsOf = (finding: Finding) => (guides[finding.code]?.(finding) ?? []).flatMap((aids) => aids ?? []);
 
-  /** Presses each button for this action in the guide of a finding. */
+  /** Presses each button for this action in the guide of a finding, or on the page that it leads to. */
   async function presses(finding: Finding, kind: CommandKind, allowed?: { mayKeepLeader: boolean }): Promise<void> {
-    const offered = aidsOf(finding).flatMap((aid) =>
-      aid.kind === 'repair' && aid.command.kind === kind ? aid.command : [],
-    );
+    const offered = aidsOf(finding).flatMap((aid): Command | [] => {
+      if (aid.kind === 'replace' && kind === 'serverRemove')
+        return { kind, domain: domainName(''), target: aid.target, givenUp: { streams: 0, accounts: [] } };
+      return aid.kind === 'repair' && aid.command.kind === kind ? aid.command : [];
+    });
     expect(offered, `the guide of ${finding.code} offers ${kind}`).not.toEqual([]);
     for (const command of offered) await performs(command, allowed);
   }

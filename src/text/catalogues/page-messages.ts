@@ -31,6 +31,7 @@ import levels from './en/levels';
 import messages from './en/messages';
 import meta from './en/meta';
 import moves from './en/moves';
+import replace from './en/replace';
 import overview from './en/overview';
 import palette from './en/palette';
 import placement from './en/placement';
@@ -80,6 +81,7 @@ export const pageMessages = {
   messages,
   meta,
   moves,
+  replace,
   overview,
   palette,
   placement,

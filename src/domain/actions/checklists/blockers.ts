@@ -1,4 +1,5 @@
-import { streamPlace, type DomainName, type ServerName, type StreamKey } from '../../base/ids';
+import type { DomainName, ServerName, StreamKey } from '../../base/ids';
+import { consumerReplicaCount } from '../../cluster/assembly/consumer-group';
 import type {
   ConsumerModel,
   MetaGroup,
@@ -70,20 +71,21 @@ export function streamBlockers(
   );
 }
 
-/** A consumer has a Raft group of its own, which can be behind while its stream's is not. */
+/** A consumer has a Raft group of its own, which can be behind while its stream's is not. Ephemeral ones come and go. */
 export function consumerBlockers(
-  { servers }: EvacuationCluster,
+  { servers, streams }: EvacuationCluster,
   all: readonly ConsumerModel[],
   domain: DomainName,
 ): readonly Blocker[] {
   const isOutdated = predatesStart(servers);
-  const consumers = all.filter(
-    ({ stream, group, replicas, asOf }) =>
-      replicas.length > 1 &&
-      (group.leadership.kind !== 'led' ||
-        replicas.some(({ server, mark }) => mark !== 'ok' || isOutdated({ server, asOf }))) &&
-      streamPlace(stream).domain === domain,
-  );
+  const byKey = new Map(streams.map((stream) => [stream.key, stream]));
+  const consumers = all.filter(({ stream: key, config, group, replicas, asOf }) => {
+    const stream = byKey.get(key);
+    if (stream?.domain !== domain || config?.durable === false) return false;
+    const wanted = Math.min((config && consumerReplicaCount(config, stream)) ?? 0, stream.configuredReplicas ?? 0);
+    if (group.leadership.kind !== 'led' || replicas.length < wanted) return true;
+    return replicas.length > 1 && replicas.some(({ server, mark }) => mark !== 'ok' || isOutdated({ server, asOf }));
+  });
   return consumers.length > 0 ? [{ kind: 'consumers', consumers }] : [];
 }
 

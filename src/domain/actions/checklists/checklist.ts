@@ -30,7 +30,7 @@ export type Blocker =
   | { readonly kind: 'noMetaLeader' }
   /** Someone else may stop a server at any moment. */
   | { readonly kind: 'granted'; readonly grant: StopGrant }
-  /** Replicated consumers without a leader, or with a replica that is not known to be in sync. */
+  /** Durable consumers without a leader, or with a replica that is not known to be in sync. */
   | { readonly kind: 'consumers'; readonly consumers: readonly ConsumerModel[] }
   /** The meta group has exactly a quorum of responding peers. */
   | { readonly kind: 'noSpareVote'; readonly quorum: Quorum }
@@ -83,8 +83,6 @@ export type ChecklistStep =
       readonly moving: number;
       /** Streams that no other server can take. */
       readonly staying: number;
-      /** The server is down, and what it held is unknown. */
-      readonly hidden?: true;
     }
   | { readonly id: 'meta'; readonly state: ChecklistStepState }
   | { readonly id: 'stop'; readonly state: ChecklistStepState; readonly presence: Presence }

@@ -110,7 +110,7 @@ describe('the decommission checklist', () => {
       { kind: 'names', at: at(2_110), account, names: names.map(streamName) },
     ];
     const hidden = seen([...unseen, ...listing('ONLY')], 2_200);
-    expect(step('copies', hidden)).toMatchObject({ state: 'unknown', hidden: true });
+    expect(step('copies', hidden)).toMatchObject({ state: 'unknown' });
     expect(states(hidden)).toMatchObject({ stop: 'done', remove: 'locked' });
     const closed = seen([...unseen, { kind: 'access', at: at(2_100), account, access: 'none' }], 2_200);
     expect(states(closed)).toMatchObject({ copies: 'unknown', remove: 'locked' });

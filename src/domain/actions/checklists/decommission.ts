@@ -117,7 +117,7 @@ function replicasStep({ cluster, server, rows, verdict }: DecommissionFacts): Ch
   const left = rows.filter(({ phase }) => phase.kind !== 'gone').length;
   const isAnyLeft = left > 0;
   const hidden = isOff && !isAnyLeft && !wasEmpty(server) && isAnyHidden(cluster, server);
-  return { id: 'copies', state: state(), verdict, moving, staying, ...(hidden ? { hidden } : {}) };
+  return { id: 'copies', state: state(), verdict, moving, staying };
 
   function state(): ChecklistStepState {
     if (hidden) return 'unknown';

@@ -50,6 +50,7 @@ export class ReplicaPlacer {
     const holders = stream.replicas.flatMap(({ server }) => (server === null ? [] : [server]));
     const rest = [...this.#servers.values()].filter(
       ({ name, domain, cluster }) =>
+        name !== from &&
         !holders.includes(name) &&
         domain === stream.domain &&
         (constraints.cluster === null || cluster === constraints.cluster),

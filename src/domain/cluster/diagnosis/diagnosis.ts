@@ -17,6 +17,8 @@ export const maxFindingsPerRule = { critical: 500, other: 50 } as const;
 /** Rows that the slow rules may visit after one poll, unless that would take them longer than their usual five polls. */
 const maxRowsPerPoll = 100_000;
 const pollsPerTurn = 5;
+/** At the start even the rarest rules run this often, so that a first verdict does not take a minute (ms). */
+const firstPeriod = 9000;
 
 interface RunningRule extends ScheduledRule {
   tracks: FindingTracks;
@@ -76,8 +78,9 @@ export class Diagnosis {
       this.#late = round.late;
     }
     const due = this.#rules.filter(
-      ({ whileDisconnected = false, ranAt, period }) =>
-        (isNewPoll || whileDisconnected) && (ranAt === null || Math.abs(now - ranAt) >= period),
+      ({ whileDisconnected = false, ranAt, period, fullRuns }) =>
+        (isNewPoll || whileDisconnected) &&
+        (ranAt === null || Math.abs(now - ranAt) >= (fullRuns < raiseAfter ? Math.min(period, firstPeriod) : period)),
     );
     if (due.length === 0) return;
     const model = withoutReaders(sources.model);

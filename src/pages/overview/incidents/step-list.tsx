@@ -10,7 +10,7 @@ import { withLabel } from '../../../text/locale';
 import { paths } from '../../../text/paths';
 import { CodeBlock } from '../../../ui/code-block';
 import { useTranslation } from '../../../ui/translate';
-import { commandMessageKey } from '../../../widgets/command-text';
+import { commandMessageKey, targetText } from '../../../widgets/command-text';
 import { HostChoice, useHostKind } from '../../../widgets/findings/guides/host-choice';
 import { Name } from '../../../widgets/name';
 import { RebuildButton } from './rebuild-button';
@@ -70,7 +70,7 @@ function Aids({ aids, host }: { readonly aids: readonly StepAid[]; readonly host
 function Control({ aid, isNamed }: { readonly aid: StepAid; readonly isNamed: boolean }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { CommandButton, VerifyButton } = useFlows();
+  const { CommandButton, VerifyButton, ReplaceLink } = useFlows();
   if (aid.kind === 'screen')
     return (
       <a href={paths[aid.screen](cluster)} className={link}>
@@ -83,6 +83,7 @@ function Control({ aid, isNamed }: { readonly aid: StepAid; readonly isNamed: bo
         <Name text={aid.name} />
       </a>
     );
+  if (aid.kind === 'replace') return ReplaceLink && <ReplaceLink server={targetText(aid.target)} />;
   if (aid.kind === 'verify') return VerifyButton && <VerifyButton streams={[aid.stream]} />;
   if (aid.kind === 'rebuild') return CommandButton && <RebuildButton stream={aid.stream} isNamed={isNamed} />;
   if (aid.kind !== 'repair' || CommandButton === undefined) return null;

@@ -14,8 +14,6 @@ export default {
   },
   removed:
     'Do not restart it with the same name and data directory: with JetStream enabled, it rejoins the meta group about five minutes after the removal, and its replicas are erased. To reuse the machine, give it a new server name and an empty data directory.',
-  notListed:
-    'No server with this name is responding or listed in the meta group: it has been removed or never existed. Do not restart it with the same name and data directory. To reuse the machine, give it a new server name and an empty data directory.',
   link: 'Maintenance…',
   title: 'Maintenance of {{server}}',
   again: 'Start over',
@@ -25,7 +23,7 @@ export default {
     label: 'Kind of maintenance',
     restart: 'Restart',
     offline: 'Offline for hours',
-    remove: 'Remove permanently',
+    remove: 'Replace or remove',
   },
   modeHelp: {
     restart: 'Back within minutes',
@@ -174,10 +172,6 @@ export default {
     moving_other: '{{count}} streams are moving.',
     blocked_one: '{{count}} stream cannot be moved. Add a server, change the stream’s placement or delete the stream.',
     blocked_other: '{{count}} streams cannot be moved. Add a server, change their placement or delete them.',
-    unknown:
-      'The replicas on {{server}} are unknown: there may be streams or accounts whose placement no server reports. Start the server again, or remove it on the Meta group page, which lists what may be lost.',
-    stoppedEarly:
-      '{{server}} stopped responding before it was fully evacuated. To continue, restart it with the same data directory. If it will never return, remove it on the Meta group page.',
   },
   meta: {
     open: '{{server}} is the meta leader. When it steps down, the peers elect a new one.',
@@ -218,9 +212,10 @@ export default {
     open: '{{server}} is still a peer of the meta group. Peers responding: {{have}} of {{of}}; quorum: {{need}}.',
   },
   hindrance: {
-    consumers_one: '{{count}} consumer has no leader, or has a replica that is not known to be in sync: {{consumers}}.',
+    consumers_one:
+      '{{count}} consumer has no leader, or has a replica that is behind or has not reported: {{consumers}}.',
     consumers_other:
-      '{{count}} consumers have no leader, or have a replica that is not known to be in sync: {{consumers}}.',
+      '{{count}} consumers have no leader, or have a replica that is behind or has not reported: {{consumers}}.',
     noMetaLeader: 'The meta group has no leader.',
     noSpareVote: 'The meta group has no fault tolerance left. Peers responding: {{have}} of {{of}}; quorum: {{need}}.',
     late: 'Waiting for a late response from {{servers}}.',

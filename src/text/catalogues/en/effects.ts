@@ -45,7 +45,7 @@ export default {
   rebuilt_one: '{{count}} replicated stream gets a new replica on another server.',
   rebuilt_other: '{{count}} replicated streams each get a new replica on another server.',
   consumersReset:
-    'Consumers whose only replica is on this server lose their state, so messages they had acknowledged are delivered again. Conclave cannot determine which consumers are affected.',
+    'Consumers whose only replica is on this server lose their state, so messages they had acknowledged are delivered again. Conclave knows only those that it saw while the server ran.',
   underReplicated_one: '{{count}} stream stays under-replicated: no other server is eligible.',
   underReplicated_other: '{{count}} streams stay under-replicated: no other server is eligible.',
   lost_one:

@@ -5,7 +5,7 @@ export default {
     evidence: 'No shutdown was announced.',
     risk: 'Its replicas are out of service, and its clients have to reconnect.',
     steps:
-      'Check the process on {{subject}}.\nFind out from its log what happened.\nRestart it with the same server name and data directory.\nNew in the cluster since it left: {{joined}}. That may be its replacement under a new name. If so, and its old data is permanently gone, remove {{subject}} on its Maintenance page instead.',
+      'Check the process on {{subject}}.\nFind out from its log what happened.\nRestart it with the same server name and data directory.\nIf its disk or its host is lost, replace it.\nNew in the cluster since it left: {{joined}}. That may be its replacement under a new name. If so, and its old data is permanently gone, complete the replacement.',
     avoid: 'Do not remove it from the cluster or wipe its disk.',
   },
   serverAbsent: {
@@ -13,7 +13,7 @@ export default {
     evidence: 'It is a peer of the meta group or was seen earlier, and has not responded since Conclave connected.',
     risk: 'Its replicas are out of service. Streams that exist only there may be missing from the lists.',
     steps:
-      'Check the process and its log.\nStart it with the same server name and data directory.\nIf it is permanently gone, remove it on its Maintenance page. For a server without JetStream, accept this incident instead.\nNew in the cluster since it left: {{joined}}. That may be its replacement under a new name. If so, and its old data is permanently gone, remove {{subject}} on its Maintenance page instead.',
+      'Check the process and its log.\nStart it with the same server name and data directory.\nIf it is permanently gone, replace it. For a server without JetStream, accept this incident instead.\nNew in the cluster since it left: {{joined}}. That may be its replacement under a new name. If so, and its old data is permanently gone, complete the replacement.',
     avoid: 'Do not remove it while its disk may still hold the only replica of a stream.',
   },
   serverStopped: {
@@ -21,7 +21,7 @@ export default {
     evidence: 'It announced its shutdown.',
     risk: 'Its replicas are out of service.',
     steps:
-      'Start it with the same server name and data directory.\nNew in the cluster since it left: {{joined}}. That may be its replacement under a new name. If so, and its old data is permanently gone, remove {{subject}} on its Maintenance page instead.',
+      'Start it with the same server name and data directory.\nIf its disk or its host is lost, replace it.\nNew in the cluster since it left: {{joined}}. That may be its replacement under a new name. If so, and its old data is permanently gone, complete the replacement.',
     avoid: 'Do not stop another server until this one is back.',
   },
   serverUnheard: {

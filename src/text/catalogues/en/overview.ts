@@ -37,6 +37,8 @@ export default {
     warnings_other: '{{count}} early warnings.',
     setAside_one: '{{count}} problem is muted or accepted.',
     setAside_other: '{{count}} problems are muted or accepted.',
+    underReplicated_one: '{{count}} stream is under-replicated.',
+    underReplicated_other: '{{count}} streams are under-replicated.',
     details: 'See Streams and Meta group for details.',
     silent: '{{servers}} has not responded for {{age}}.',
     silentSeveral: '{{servers}} have not responded for up to {{age}}.',

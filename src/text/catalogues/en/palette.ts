@@ -25,7 +25,7 @@ export default {
     advice: { name: 'Advice', words: 'recommendations' },
     incidents: { name: 'Incidents and audit log', words: 'outages history changes' },
   },
-  words: { removePeer: 'evict eviction', maintenance: 'drain restart upgrade' },
+  words: { removePeer: 'evict eviction', maintenance: 'drain restart upgrade replace decommission' },
   shortcuts: {
     title: 'Keyboard shortcuts',
     go: 'Go to',

@@ -31,6 +31,7 @@ export default {
     problems_other: '有 {{count}} 个未解决的问题。',
     warnings_other: '{{count}} 个预警。',
     setAside_other: '{{count}} 个问题已静默或已接受。',
+    underReplicated_other: '{{count}} 个流副本不足。',
     details: '详情请查看“流”和“元数据组”页面。',
     silent: '{{servers}} 已 {{age}}无响应。',
     silentSeveral: '{{servers}} 无响应，最长已达 {{age}}。',

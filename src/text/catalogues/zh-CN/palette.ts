@@ -22,7 +22,7 @@ export default {
     advice: { name: '建议', words: '推荐 优化' },
     incidents: { name: '故障和审计日志', words: '中断 历史 变更' },
   },
-  words: { removePeer: '驱逐 剔除', maintenance: '排空 重启 升级' },
+  words: { removePeer: '驱逐 剔除', maintenance: '排空 重启 升级 替换' },
   shortcuts: {
     title: '键盘快捷键',
     go: '前往',

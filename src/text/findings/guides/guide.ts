@@ -1,4 +1,4 @@
-import type { Command } from '../../../domain/actions/commands/command';
+import type { Command, PeerTarget } from '../../../domain/actions/commands/command';
 import type { ServerName, StreamKey } from '../../../domain/base/ids';
 import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
@@ -18,6 +18,8 @@ export type StepAid =
   | { readonly kind: 'rebuild'; readonly stream: StreamKey }
   /** A button that opens the verification of a stream's replicas. */
   | { readonly kind: 'verify'; readonly stream: StreamKey }
+  /** A link to the replacement of a server that is down. */
+  | { readonly kind: 'replace'; readonly target: PeerTarget }
   | { readonly kind: 'screen'; readonly screen: GuideScreen }
   /** A link to the page of a server, stream or consumer. */
   | { readonly kind: 'page'; readonly part: ClusterPart; readonly name: string };

@@ -38,10 +38,11 @@ export const repairGuides: Guides<FindingCode> = {
       countsEmptyVotes ? null : [...(canRescue ? rescue : []), ...screens('meta')],
     ];
   },
+  // The lowered quorum lasts five minutes, so these servers are removed before any is added.
   metaRescue: (finding) => [[], removeMissing(finding), screens('placement')],
   metaPeerGone(finding) {
     const named = namedServers(finding, 'servers');
-    return [named.length === 0 ? screens('meta') : null, host('start', named), removeMissing(finding)];
+    return [named.length === 0 ? screens('meta') : null, host('start', named), replaceMissing(finding)];
   },
   metaNotPeer: (finding) => [
     screens('activity'),
@@ -54,11 +55,11 @@ export const repairGuides: Guides<FindingCode> = {
   streamUnreachable: (finding) => [
     host('start', namedServers(finding, 'servers')),
     [],
-    removeMissing(finding),
+    replaceMissing(finding),
     [...firstStream(finding).flatMap((one) => shell(backupCommands(streamPlace(one)).restore)), ...pages(finding)],
   ],
   // Not a removal of the stream's peers, which needs a leader to be verified and does not count what is lost.
-  streamNoQuorum: (finding) => [host('start', namedServers(finding, 'servers')), [], removeMissing(finding)],
+  streamNoQuorum: (finding) => [host('start', namedServers(finding, 'servers')), [], replaceMissing(finding)],
   streamLeaderless: (finding) => [screens('topology'), screens('servers'), pages(finding), screens('placement')],
   replicasDiffer(finding) {
     // The evidence is that of the first stream. The next takes its place once it is repaired.
@@ -135,15 +136,22 @@ function domainOf({ subjects: [subject] }: Finding): DomainName {
   throw new Error(`a ${subject.kind} has no domain`);
 }
 
-/** Nothing is given up here: the plan counts the loss, and the operator must confirm it. */
-function removeMissing(finding: Finding): readonly StepAid[] {
+function missingPeers(finding: Finding): readonly PeerTarget[] {
   const { peerIds } = finding.values;
   const ids = typeof peerIds === 'object' && 'length' in peerIds ? peerIds : [];
-  const targets: readonly PeerTarget[] = [
+  return [
     ...namedServers(finding, 'servers').map((name) => ({ kind: 'server', name }) as const),
     ...ids.map((id) => ({ kind: 'peer', id: peerId(id) }) as const),
   ];
-  return targets.flatMap((target) =>
+}
+
+function replaceMissing(finding: Finding): readonly StepAid[] {
+  return missingPeers(finding).map((target) => ({ kind: 'replace', target }));
+}
+
+/** Nothing is given up here: the plan counts the loss, and the operator must confirm it. */
+function removeMissing(finding: Finding): readonly StepAid[] {
+  return missingPeers(finding).flatMap((target) =>
     repair({ kind: 'serverRemove', domain: domainOf(finding), target, givenUp: { streams: 0, accounts: [] } }),
   );
 }

@@ -1,6 +1,6 @@
 import type { serverCodes } from '../../../domain/cluster/diagnosis/servers/codes';
 import { host, pages, repair, screens, shell, subjectServers } from './aids';
-import type { Guide, Guides } from './guide';
+import type { Guide, Guides, StepAid } from './guide';
 import type { HostTask } from './host-commands';
 
 /** A guide whose steps are tasks on the hosts of the finding's servers. */
@@ -9,10 +9,16 @@ const onHosts =
   (finding) =>
     steps.map((tasks) => tasks.flatMap((task) => host(task, subjectServers(finding))));
 
-/** Adds a last step if a server with a new name has joined meanwhile. */
+/** Adds the step that replaces the server, in other words if one with a new name has joined meanwhile. */
 const orReplaced =
   (guide: Guide): Guide =>
-  (finding) => [...guide(finding), 'joined' in finding.values ? pages(finding) : null];
+  (finding) => {
+    const links = subjectServers(finding).map((name): StepAid => ({
+      kind: 'replace',
+      target: { kind: 'server', name },
+    }));
+    return [...guide(finding), ...('joined' in finding.values ? [null, links] : [links, null])];
+  };
 
 const renewCertificate: Guide = (finding) => [
   [],
@@ -22,7 +28,7 @@ const upgrade: Guide = () => [screens('streams'), screens('servers')];
 
 export const serverGuides: Guides<(typeof serverCodes)[number]> = {
   serverSilent: orReplaced(onHosts(['status'], ['log'], ['restart'])),
-  serverAbsent: orReplaced((finding) => [...onHosts(['status', 'log'], ['start'])(finding), pages(finding)]),
+  serverAbsent: orReplaced(onHosts(['status', 'log'], ['start'])),
   serverStopped: orReplaced(onHosts(['start'])),
   serverUnheard: () => [screens('topology')],
   serverLeaving: onHosts(['start']),

@@ -1,0 +1,105 @@
+import { expect, test, type Locator, type Page } from '@playwright/test';
+import { connectAs } from '../../scripts/demo/client.mjs';
+import { realisticName } from '../../scripts/demo/realistic.mjs';
+import { askApp, createStream } from '../../src/testing/account-api';
+import { expectClean } from '../support/axe';
+import { goTo } from '../support/console';
+import { replacement } from '../support/maintenance';
+import { startCountedTraffic } from '../support/numbered-traffic';
+import { afterServices, startService, stopServices } from '../support/service';
+import { startWorld, type Cluster } from '../support/world';
+
+const patient = { timeout: 120_000 };
+
+interface Scene {
+  readonly page: Page;
+  readonly cluster: Cluster;
+  readonly server: string;
+  /** Counts. A click into a field is one too. */
+  readonly click: (target: Locator) => Promise<void>;
+}
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+const reach = (page: Page, state: string) => expect(replacement(page)).toHaveAttribute('data-state', state, patient);
+
+async function remove({ page, click }: Scene) {
+  await click(button(page, 'Connect to $G without credentials'));
+  await expect(page.getByLabel('Accounts whose streams')).toHaveCount(0, patient);
+  await expect(page.locator('[data-consequence="lost"]')).toContainText('ONLY_HERE');
+  await expect(page.locator('[data-consequence="lost"]')).not.toContainText(/SHARD|COUNTED|KV_|_ALL/, patient);
+  const hint = await page.getByText(/^Type .* to confirm$/).innerText();
+  await click(page.getByLabel('Confirmation'));
+  await page.keyboard.type(hint.replace(/^Type (.*) to confirm$/, '$1'));
+  await click(button(page, /^Remove /));
+}
+
+const fates: Readonly<Record<string, (scene: Scene) => Promise<void>>> = {
+  'with its disk': ({ cluster, server }) => cluster.start(server),
+  'empty under its name': async ({ page, cluster, server, click }) => {
+    cluster.wipe(server);
+    await cluster.start(server);
+    await expect(page.getByTestId('cluster-state')).toContainText('ONLY_HERE', patient);
+    await reach(page, 'done');
+    await click(page.getByTestId('cluster-state').getByRole('button'));
+    await click(page.getByRole('dialog').getByRole('textbox'));
+    await page.keyboard.type('The disk has failed');
+    await click(page.getByRole('dialog').locator('[type="submit"]'));
+  },
+  'under a new name': async (scene) => {
+    await scene.cluster.add(`${realisticName}-3`);
+    await reach(scene.page, 'away');
+    await remove(scene);
+  },
+  never: async (scene) => {
+    const { page, click } = scene;
+    await click(button(page, 'Remove it without a new server…'));
+    await remove(scene);
+    await expect(page.getByTestId('add-server')).toContainText('41 streams', patient);
+    await click(button(page, 'Scale to R2…'));
+    await click(button(page, 'Scale 41 streams'));
+    await expect(page.getByText(/^(Finished|Stopped): /)).toHaveText('Finished: 41 of 41 done.', { timeout: 300_000 });
+    await click(page.getByRole('dialog').getByText('Close', { exact: true }));
+  },
+};
+
+test.afterEach(() => stopServices());
+
+for (const line of ['2.15', '2.10'] as const) {
+  for (const [fate, act] of Object.entries(fates)) {
+    test(`on ${line}, a server returns ${fate}`, async ({ page }) => {
+      const world = await startWorld({ isRealistic: true, traffic: true, line });
+      afterServices(() => world.dispose());
+      const { cluster } = world;
+      const server = await serverWithOnlyReplica(cluster);
+      const expectEachOnce = await startCountedTraffic(cluster, { COUNTED: 3 });
+      await page.goto((await startService(world.serviceOptions('admin'))).address);
+      await expect(page.getByTestId('overview-sentence')).toHaveText('Healthy', patient);
+      await cluster.kill(server);
+      await page.getByTestId('finding').filter({ hasText: 'not responding' }).getByRole('link').first().click(patient);
+      let clicks = 0;
+      const click = (target: Locator) => target.click(patient).then(() => void (clicks += 1));
+
+      await click(page.getByTestId('incident-guide').getByRole('link', { name: /^Replace / }));
+      await reach(page, 'needsServer');
+      await expect(replacement(page)).toContainText('ONLY_HERE', patient);
+      await expectClean(page);
+      await act({ page, cluster, server, click });
+      await reach(page, 'done');
+      await expect(page.getByTestId('cluster-state')).toContainText('Healthy', patient);
+
+      console.log(`${line}, ${fate}: ${clicks} clicks`);
+      expect(clicks).toBeLessThanOrEqual(8);
+      await goTo(page, 'overview');
+      await expect(page.getByTestId('overview-sentence')).toHaveText('Healthy', patient);
+      await expectEachOnce();
+    });
+  }
+}
+
+async function serverWithOnlyReplica(cluster: Cluster): Promise<string> {
+  await createStream(cluster, { name: 'ONLY_HERE', subjects: ['only'], num_replicas: 1 });
+  const connection = await connectAs(cluster, 'app');
+  await connection.jetstream().publish('only', 'body');
+  await connection.close();
+  return ((await askApp(cluster, 'STREAM.INFO.ONLY_HERE')) as { cluster: { leader: string } }).cluster.leader;
+}

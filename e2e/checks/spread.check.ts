@@ -1,0 +1,72 @@
+import { expect, test, type Page } from '@playwright/test';
+import { realisticName } from '../../scripts/demo/realistic.mjs';
+import { askApp, createStream } from '../../src/testing/account-api';
+import { expectClean } from '../support/axe';
+import { goTo } from '../support/console';
+import { startCountedTraffic } from '../support/numbered-traffic';
+import { afterServices, startService, stopServices } from '../support/service';
+import { startWorld, type Cluster } from '../support/world';
+
+const patient = { timeout: 400_000 };
+const added = `${realisticName}-3`;
+
+const countsOf = (cluster: Cluster) =>
+  Promise.all(
+    cluster.servers.map(async ({ name }) => ((await cluster.monitor(name, '/jsz')) as { streams: number }).streams),
+  );
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).click(patient);
+
+test.afterEach(() => stopServices());
+
+for (const line of ['2.15', '2.10'] as const) {
+  test(`on ${line}, replicas spread to a new server, with a pause and with the page closed half-way`, async ({
+    page,
+    context,
+  }) => {
+    const world = await startWorld({ isRealistic: true, traffic: true, line });
+    afterServices(() => world.dispose());
+    const { cluster } = world;
+    const expectEachOnce = await startCountedTraffic(cluster, { COUNTED: 3 });
+    await cluster.add(added);
+    await createStream(cluster, { name: 'FIRST', subjects: ['first'], num_replicas: 1 });
+    const before = await countsOf(cluster);
+    const { address } = await startService(world.serviceOptions('admin'));
+    await page.goto(address);
+    await expect(page.getByTestId('overview-sentence')).toHaveText('Healthy', patient);
+    await goTo(page, 'servers');
+
+    await press(page, 'Spread replicas…');
+    await expect(page.getByTestId('spread')).toContainText(/Moves 3[01] replicas/, patient);
+    await expectClean(page);
+    await press(page, /^Move \d+ replicas/);
+    await press(page, 'Pause');
+    await expect(page.getByTestId('spread')).toHaveAttribute('data-state', 'paused', patient);
+    await press(page, 'Resume…');
+    await press(page, /^Move \d+ replicas/);
+    await expect(page.getByTestId('spread')).toContainText(/1\d of \d+ moved|topped/, patient);
+    await expect(page.getByTestId('spread')).toHaveAttribute('data-state', 'running');
+    await page.close();
+
+    const gap = () => countsOf(cluster).then((counts) => Math.max(...counts) - Math.min(...counts));
+    await expect.poll(gap, patient).toBeLessThanOrEqual(1);
+    const later = await context.newPage();
+    await later.goto(address);
+    await expect(later.getByTestId('overview-sentence')).toHaveText('Healthy', patient);
+    console.log(`${line}: from ${before.join(', ')} to ${(await countsOf(cluster)).join(', ')}`);
+
+    await test.step('Move is a bulk action too', async () => {
+      const leader = async () =>
+        ((await askApp(cluster, 'STREAM.INFO.COUNTED')) as { cluster: { leader: string } }).cluster.leader;
+      const from = await leader();
+      await goTo(later, 'streams?filter=COUNTED');
+      await later.getByTestId('stream-row').filter({ hasText: 'COUNTED' }).getByRole('checkbox').check();
+      await later.getByTestId('selection').getByRole('button', { name: 'Actions' }).click();
+      await later.getByRole('menuitem', { name: 'Move replicas…' }).click();
+      await later.getByLabel('Move off').selectOption(from);
+      await press(later, 'Move 1 replica');
+      await expect(later.getByText(/^(Finished|Stopped): /)).toHaveText('Finished: 1 of 1 done.', patient);
+      expect(await leader()).not.toBe(from);
+    });
+    await expectEachOnce();
+  });
+}

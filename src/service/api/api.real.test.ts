@@ -1,0 +1,214 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import Ajv from 'ajv/dist/2020';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { ok } from '../../lib/result';
+import { valueOf } from '../../testing/nats-home';
+import { generateCluster, nodeOf } from '../../testing/scripted-server/cluster';
+import { startScriptedServer } from '../../testing/scripted-server/scripted-server';
+import { tokenPrefix } from '../access/credentials';
+import { runPeopleCommand } from '../access/people-command';
+import { runCheckCommand } from '../check/check-command';
+import { readCommandLine, type MaintenanceCommand } from '../command-line';
+import { runMaintenanceCommand } from '../maintenance/maintenance-command';
+import { readSetup } from '../read-setup';
+import { startService } from '../start-service';
+
+const folder = mkdtempSync(join(tmpdir(), 'api-'));
+const login = { user: 'admin', password: 'of-this-test' };
+const cluster = generateCluster({
+  servers: 3,
+  streams: 8,
+  accounts: ['ACME', 'OTHER'],
+  r3Share: 1,
+  consumersPerStream: 1,
+});
+const people = {
+  viewer: { role: 'viewer' },
+  operator: { role: 'operator' },
+  administrator: { role: 'administrator' },
+  tenant: { role: 'administrator', account: 'ACME' },
+};
+const tokens: Record<string, string> = { stranger: `${tokenPrefix}unknown` };
+const cleanUps: (() => unknown)[] = [() => rmSync(folder, { recursive: true })];
+const ajv = new Ajv({ formats: { 'date-time': (text) => !Number.isNaN(Date.parse(text)) } });
+const patient = { timeout: 45_000 };
+let url = '';
+let paths: Record<
+  string,
+  Record<string, { responses: Record<number, { content: Record<string, { schema: object }> }> }>
+> = {};
+
+function file(name: string, content: string | Buffer) {
+  writeFileSync(join(folder, name), content, { mode: 0o600 });
+  return join(folder, name);
+}
+
+beforeAll(async () => {
+  const server = await startScriptedServer({ cluster, login });
+  cleanUps.push(() => server.close());
+  const tokenFile = join(folder, 'tokens');
+  for (const [name, rights] of Object.entries(people)) {
+    const flags = { ...rights, 'auth-tokens': tokenFile };
+    tokens[name] = valueOf(
+      await runPeopleCommand({ kind: 'token', verb: 'add', name }, flags, { readPassword: vi.fn(), note: vi.fn() }),
+    );
+  }
+  file('index.html', '<head>');
+  file('main.js', 'today');
+  const context = file('nats.json', JSON.stringify({ url: server.urls[0], ...login }));
+  const terminal = { say: vi.fn(), warn: vi.fn(), explain: vi.fn() };
+  const line = readCommandLine([
+    `--context=${context}`,
+    `--state=${folder}/state`,
+    `--auth-tokens=${tokenFile}`,
+    '--port=0',
+  ]);
+  const setup = valueOf(readSetup(valueOf(line), {}, { build: 'today', pagesFolder: folder }, terminal));
+  const service = valueOf(await startService(setup, terminal));
+  cleanUps.push(service.stop);
+  url = service.url;
+  ({ paths } = (await (await fetch(`${url}/api/v1/openapi.json`)).json()) as { paths: typeof paths });
+}, patient.timeout);
+
+afterAll(async () => {
+  for (const cleanUp of cleanUps.reverse()) await cleanUp();
+});
+
+/** Expects the document to list the status, and the body to fit it. */
+async function ask(person: string, path: string, sent?: object) {
+  const method = sent ? 'post' : 'get';
+  const headers = person in tokens ? { authorization: `Bearer ${tokens[person]}` } : {};
+  const response = await fetch(`${url}/api/v1${path}`, { method, headers, body: sent ? JSON.stringify(sent) : null });
+  const body = (await response.json()) as {
+    items: Record<string, unknown>[];
+    total: number;
+    next: string;
+    grant: unknown;
+  };
+  const { schema } = paths[path.split('?')[0]!]![method]!.responses[response.status]!.content['application/json']!;
+  expect(ajv.validate(schema, body) || ajv.errors, path).toBe(true);
+  return { status: response.status, body };
+}
+
+async function conclave(words: string, env: NodeJS.ProcessEnv = { CONCLAVE_TOKEN: tokens['operator'] }) {
+  const lines: string[] = [];
+  const say = (text: string) => void lines.push(text);
+  const context = { env, terminal: { say, warn: say, explain: vi.fn() }, signal: new AbortController().signal };
+  const { command, flags } = valueOf(readCommandLine(words.split(' ')));
+  const ended =
+    command === 'check'
+      ? ok(await runCheckCommand(flags, context))
+      : await runMaintenanceCommand(command as MaintenanceCommand, flags, context);
+  return ended.ok ? `${ended.value} ${lines.join('\n')}` : `1 ${ended.error.problem} ${ended.error.next}`;
+}
+
+it(
+  'check calls a cluster good only after its rules have run, and a single look says what it leaves out',
+  { timeout: 60_000 },
+  async () => {
+    expect((await ask('tenant', '/verdict')).body).toMatchObject({ status: 'unknown', problems: null });
+    const [served, look] = await Promise.all([
+      conclave(`check --service ${url}`),
+      conclave(`check --json --context ${folder}/nats.json`),
+    ]);
+    expect(served).toMatch(/^0 OK C1: 3\/3 servers responding/);
+    expect(JSON.parse(look.replace(/^0 /, ''))).toMatchObject({
+      status: 'good',
+      notJudged: expect.arrayContaining([expect.stringContaining('Lost messages')]),
+    });
+  },
+);
+
+describe('the API', () => {
+  it.each([
+    ['viewer', [200, 200, 200, 200, 200, 200, 403, 403, 403]],
+    ['operator', [200, 200, 200, 200, 200, 200, 409, 409, 200]],
+    ['administrator', [200, 200, 200, 200, 200, 200, 409, 409, 200]],
+    ['tenant', [200, 200, 200, 200, 200, 403, 403, 403, 403]],
+    ['stranger', Array(9).fill(401)],
+    ['anonymous', Array(9).fill(403)],
+  ])('fits its document for a %s', async (person, statuses) => {
+    const asked = Object.entries(paths).map(([path, { post }]) =>
+      ask(person, path, post && { server: 'n9', holder: 'test' }),
+    );
+    expect((await Promise.all(asked)).map(({ status }) => status)).toEqual(statuses);
+  });
+
+  it('pages through a list, and filters it', async () => {
+    const first = (await ask('viewer', '/streams?limit=5')).body;
+    const last = (await ask('viewer', `/streams?limit=5&cursor=${first.next}`)).body;
+    expect(new Set([...first.items, ...last.items].map(({ name }) => name)).size).toBe(8);
+    expect(last).toMatchObject({ total: 8, next: null, complete: true, items: { length: 3 } });
+    expect((await ask('viewer', '/consumers?account=ACME&stream=stream-00000')).body.total).toBe(1);
+  });
+
+  it('shows a tenant its own account alone', async () => {
+    for (const path of ['/verdict', '/servers', '/streams', '/consumers', '/incidents', '/streams?account=OTHER'])
+      expect(JSON.stringify((await ask('tenant', path)).body)).not.toMatch(/OTHER|stream-00001/);
+    expect((await ask('tenant', '/streams')).body.total).toBe(4);
+  });
+
+  it('names what is wrong with a request', async () => {
+    expect(await ask('viewer', '/streams?limit=1001')).toMatchObject({
+      status: 400,
+      body: { error: expect.stringContaining('limit') },
+    });
+    expect((await ask('viewer', '/streams?acount=ACME')).status).toBe(400);
+    expect((await ask('operator', '/maintenance/begin', { server: 'n2' })).status).toBe(400);
+    expect((await ask('operator', '/maintenance/end', { server: 'n'.repeat(70_000) })).status).toBe(413);
+  });
+});
+
+describe('the commands', () => {
+  it('exit with 0 only with the grant', patient, async () => {
+    const maintenance = (words: string) => conclave(`maintenance ${words} --service ${url}`);
+    expect(await maintenance('begin n3')).toMatch(/^2 .*--accept-elections/s);
+    expect(await maintenance('begin n3 --accept-elections')).toMatch(/^0 .*Safe to stop n3/s);
+    expect(await maintenance('begin n3 --timeout 1')).toMatch(/^3 .*Do not stop n3/s);
+    expect((await ask('operator', '/maintenance/end', { server: 'n3' })).status).toBe(503);
+    expect((await ask('viewer', '/maintenance')).body.grant).toMatchObject({
+      server: 'n3',
+      person: 'operator',
+      by: 'script',
+    });
+    expect(await maintenance('cancel n3')).toMatch(/^0 /);
+    expect((await ask('viewer', '/maintenance')).body.grant).toBeNull();
+  });
+
+  it('read a token as PowerShell saves it, and an address as a browser shows it', async () => {
+    const token = file('token.txt', Buffer.from(`\uFEFF${tokens['viewer']}\r\n`, 'utf16le'));
+    expect(await conclave(`maintenance begin n3 --service ${url}/#/c/C1/overview --token-file ${token}`, {})).toMatch(
+      /^1 .*role operator/,
+    );
+  });
+
+  it('call it unknown if they cannot ask', async () => {
+    expect(await conclave(`check --service ${url}`, {})).toMatch(/^3 UNKNOWN: The service needs a token/);
+    expect(await conclave(`check --service ${url}`, { CONCLAVE_TOKEN: tokens['stranger'] })).toMatch(
+      /^3 UNKNOWN: .*401/,
+    );
+    expect(await conclave(`check --service ${url} --timeout soon`)).toMatch(/^3 UNKNOWN: --timeout/);
+  });
+});
+
+it('gives null for what a dead server no longer tells', patient, async () => {
+  nodeOf(cluster, 'n3').up = false;
+  cluster.streams.forEach((stream) => (stream.leader = 'n1'));
+  await expect
+    .poll(() => conclave(`check --service ${url}`), { ...patient, interval: 500 })
+    .toMatch(/^1 WARNING.*P2 serverSilent/s);
+  expect((await ask('viewer', '/servers')).body.items[2]).toMatchObject({
+    state: 'not_responding',
+    streamLeaders: null,
+  });
+  expect((await ask('viewer', '/streams')).body.items[0]!['replicas']).toContainEqual({
+    server: 'n3',
+    responding: false,
+    inSync: null,
+  });
+  expect((await ask('viewer', '/incidents')).body.items).toContainEqual(
+    expect.objectContaining({ code: 'serverSilent' }),
+  );
+});

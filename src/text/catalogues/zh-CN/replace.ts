@@ -1,0 +1,47 @@
+export default {
+  link: '替换此服务器…',
+  linkNamed: '替换 {{server}}…',
+  title: '替换 {{server}}',
+  verdict: {
+    unknown: '状态未知',
+    noMetaLeader: '正在等待元数据组领导者',
+    needsServer: '重新启动它，或添加一台服务器',
+    away: '重新启动它，或将其移除',
+    short: '流还需要一台服务器',
+    refill: '副本正在追赶',
+    done: '所有副本均已齐全并同步',
+  },
+  noMetaLeader:
+    '没有领导者时，无法加入或移除服务器。选举需要几秒钟。若元数据组已失去法定人数，请先按该故障的指南处理。',
+  returns: {
+    title: '若它以原名称恢复',
+    withDisk: '磁盘完好：可在任意主机上直接启动。它会自行追赶，仅丢失只存于其内存中的数据。',
+    empty: '磁盘为空：同样直接启动。其他服务器会补齐其多副本流，其上的 R1 消费者将从头开始。',
+    emptyWithOthers: '磁盘为空：请先启动其他磁盘完好的缺失服务器，再逐台启动空服务器，并等待其同步完成。',
+    consumers: '没有其磁盘将从头开始的消费者：{{consumers}}。',
+    lost: '随磁盘丢失：{{streams}}。',
+    unknown: '它还可能持有 Conclave 无法列出的流的唯一副本。',
+  },
+  gone: {
+    title: '若它以新名称恢复，或不再恢复',
+    takers: '{{servers}} 可以接收其副本',
+  },
+  add: {
+    title: '请先添加一台服务器',
+    why_other: '有 {{count}} 个流的副本没有其他服务器可以接收。',
+    tags: '它需要标签 {{tags}}。',
+    uniqueTag: '它需要位于其他副本未使用的可用区。',
+    noRoom: '其他服务器的存储空间不足。',
+    how: '请使用相同的配置和标签、新的服务器名称和空的数据目录启动一台。它加入后，此页面会自动继续。',
+    without: '不添加新服务器，直接移除…',
+  },
+  fate: {
+    back: '{{server}} 已恢复。',
+    removed: '{{server}} 不是元数据组的成员。请勿再以此名称启动它。',
+    stray: '{{server}} 正在运行，但不是元数据组的成员。若它已被移除，请将其停止。',
+  },
+  count: { streams: '流：{{done}} / {{of}}', consumers: '消费者：{{done}} / {{of}}' },
+  orScale: '若不再添加服务器，请减少这些流的副本数。副本少于三个时，任一所在服务器停止都会使流不可用。',
+  scale: '调整为 R{{replicas}}…',
+  cluster: '集群',
+} as const;
