@@ -9,7 +9,14 @@ import { printHeaders } from '../src/service/headers-command';
 import { demoAccounts } from './cluster/accounts.mjs';
 import { root } from './setup/run.mjs';
 
-const manual = ['start/install', 'operate/deploy', 'operate/static-hosting', 'operate/accounts', 'reference/config']
+const manual = [
+  'start/install',
+  'operate/deploy',
+  'operate/static-hosting',
+  'operate/accounts',
+  'operate/automation',
+  'reference/config',
+]
   .map((page) => readFileSync(`${root}/docs/${page}.md`, 'utf8'))
   .join('\n');
 const examples = readdirSync(`${root}/docs/operate/examples`);

@@ -48,9 +48,13 @@ for (const line of ['2.15', '2.10'] as const) {
     await page.close();
 
     const gap = () => countsOf(cluster).then((counts) => Math.max(...counts) - Math.min(...counts));
-    await expect.poll(gap, patient).toBeLessThanOrEqual(1);
+    // Soft, so that the picture of a failure shows where the run stands.
+    await expect.configure({ soft: true }).poll(gap, patient).toBeLessThanOrEqual(1);
     const later = await context.newPage();
     await later.goto(address);
+    await press(later, /^Runs|run/);
+    await expect(later.getByTestId('run').last()).toContainText('Finished', { timeout: 30_000 });
+    await later.keyboard.press('Escape');
     await expect(later.getByTestId('overview-sentence')).toHaveText('Healthy', patient);
     console.log(`${line}: from ${before.join(', ')} to ${(await countsOf(cluster)).join(', ')}`);
 

@@ -16,8 +16,9 @@ describe('the command line', () => {
     const listed = [...usage.matchAll(/(--[a-z-]+)( [A-Z]+)?/g)];
     expect(listed.length).toBeGreaterThan(15);
     for (const [, option = ''] of listed) {
-      const isKnown = [[option], [option, '1'], ['open', option, '1'], ['verify', 'S', option, '1']].some(
-        (args) => readCommandLine(args).ok,
+      const commands = [[], ['open'], ['verify', 'S'], ['check'], ['maintenance', 'begin', 'n1']];
+      const isKnown = commands.some((words) =>
+        [[option], [option, '1']].some((args) => readCommandLine([...words, ...args]).ok),
       );
       expect(isKnown, option).toBe(true);
     }

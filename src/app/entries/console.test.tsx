@@ -76,6 +76,7 @@ describe('the console during a failure', () => {
     addStream(cluster, 'APP', 'SHARED', ['n2', 'n3']);
     await openConsole(code, cluster, 'servers/n3/take-out');
     nodeOf(cluster, 'n3').up = false;
+    fireEvent.click(await until(() => screen.getByText('Remove it without a new server…')));
     const wanted = await until(() => /Type (n3 \d+) to confirm/.exec(document.body.textContent)![1]);
     fireEvent.change(screen.getByLabelText('Confirmation'), { target: { value: wanted } });
     const isDisabled = () =>

@@ -116,7 +116,7 @@ it(
     expect(served).toMatch(/^0 OK C1: 3\/3 servers responding/);
     expect(JSON.parse(look.replace(/^0 /, ''))).toMatchObject({
       status: 'good',
-      notJudged: expect.arrayContaining([expect.stringContaining('Lost messages')]),
+      notJudged: expect.arrayContaining([expect.stringContaining('Lost messages')]) as unknown,
     });
   },
 );
@@ -153,7 +153,7 @@ describe('the API', () => {
   it('names what is wrong with a request', async () => {
     expect(await ask('viewer', '/streams?limit=1001')).toMatchObject({
       status: 400,
-      body: { error: expect.stringContaining('limit') },
+      body: { error: expect.stringContaining('limit') as unknown },
     });
     expect((await ask('viewer', '/streams?acount=ACME')).status).toBe(400);
     expect((await ask('operator', '/maintenance/begin', { server: 'n2' })).status).toBe(400);

@@ -58,6 +58,7 @@ function described(description: string, schema: v.GenericSchema) {
 }
 
 function jsonSchemaOf(schema: v.GenericSchema) {
-  const { $schema: _dialect, ...rest } = toJsonSchema(schema, { target: 'draft-2020-12' });
-  return rest;
+  const json = toJsonSchema(schema, { target: 'draft-2020-12' });
+  delete json.$schema;
+  return json;
 }

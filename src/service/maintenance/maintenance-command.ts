@@ -60,7 +60,8 @@ async function untilDecided(
   signal: AbortSignal,
 ): Promise<Result<GateBody['state'], StartFailure>> {
   const clock = systemClock();
-  for (let shown: readonly string[] = []; ; await sleep(clock, askEvery, signal)) {
+  let shown: readonly string[] = [];
+  for (;;) {
     const answer = await ask();
     if (signal.aborted) return ok('waiting');
     if (!answer.ok && !answer.error.isPassing) return answer;
@@ -69,5 +70,6 @@ async function untilDecided(
     for (const reason of reasons) if (!shown.includes(reason)) print(reason);
     if (state !== 'waiting') return ok(state);
     shown = reasons;
+    await sleep(clock, askEvery, signal);
   }
 }

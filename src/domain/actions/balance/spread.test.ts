@@ -16,7 +16,15 @@ function withStreams(cluster: TestCluster, prefix: string, count: number, on: re
   }, cluster);
 }
 
-const seen = (cluster: TestCluster) => evacuationClusterOf(modelOf(cluster.poll(0), 200));
+function seen(cluster: TestCluster): EvacuationCluster {
+  const rows = evacuationClusterOf(modelOf(cluster.poll(0), 200));
+  const servers = rows.servers.map((one) => ({
+    ...one,
+    totals: one.totals && { ...one.totals, haAssets: one.replicaCount ?? 0 },
+  }));
+  return { ...rows, servers };
+}
+
 const counts = (loads: SpreadPlan['before']) => [...loads.values()].map(({ replicas }) => replicas);
 const changed = (cluster: EvacuationCluster, change: (stream: StreamModel, at: number) => object) => ({
   ...cluster,

@@ -51,19 +51,26 @@ describe('a lost meta quorum', () => {
   });
 });
 
+const missing = { servers: ['n2'], peerIds: ['C7B8kAbl'] };
+const targets = [
+  { kind: 'server', name: 'n2' },
+  { kind: 'peer', id: 'C7B8kAbl' },
+];
+
+test('metaRescue removes each missing peer, not as its first step, and accepts no loss', () => {
+  const steps = stepsOf('metaRescue', missing, meta);
+  const removal = { kind: 'serverRemove', domain, givenUp: { streams: 0, accounts: [] } };
+  expect(commandsOf(steps.slice(0, 1))).toEqual([]);
+  expect(commandsOf(steps)).toEqual(targets.map((target) => ({ ...removal, target })));
+});
+
 test.each([
-  ['metaRescue', meta],
   ['metaPeerGone', meta],
   ['streamNoQuorum', stream('S')],
   ['streamUnreachable', stream('S')],
-] as const)('%s removes each missing peer, never as its first step, and accepts no loss', (code, subject) => {
-  const steps = stepsOf(code, { servers: ['n2'], peerIds: ['C7B8kAbl'] }, subject);
-  const removal = { kind: 'serverRemove', domain, givenUp: { streams: 0, accounts: [] } };
-  expect(commandsOf(steps.slice(0, 1))).toEqual([]);
-  expect(commandsOf(steps)).toEqual([
-    { ...removal, target: { kind: 'server', name: 'n2' } },
-    { ...removal, target: { kind: 'peer', id: 'C7B8kAbl' } },
-  ]);
+] as const)('%s leads to the replacement of each missing peer, after its first step', (code, subject) => {
+  const aids = aidsOf(stepsOf(code, missing, subject).slice(1));
+  expect(aids.flatMap((aid) => (aid.kind === 'replace' ? [aid.target] : []))).toEqual(targets);
 });
 
 describe('diverged replicas', () => {
