@@ -9,14 +9,7 @@ import { printHeaders } from '../src/service/headers-command';
 import { demoAccounts } from './cluster/accounts.mjs';
 import { root } from './setup/run.mjs';
 
-const manual = [
-  'start/install',
-  'operate/deploy',
-  'operate/static-hosting',
-  'operate/accounts',
-  'operate/automation',
-  'reference/config',
-]
+const manual = ['start/install', 'operate/deploy', 'operate/static-hosting', 'operate/accounts', 'reference/config']
   .map((page) => readFileSync(`${root}/docs/${page}.md`, 'utf8'))
   .join('\n');
 const examples = readdirSync(`${root}/docs/operate/examples`);
@@ -24,7 +17,8 @@ const everything = [manual, ...examples.map(example)].join('\n');
 const { faults } = readConfig(Buffer.from(example('config.json')));
 
 test('the manual links to every example', () => {
-  expect(examples.filter((file) => !manual.includes(`examples/${file})`))).toEqual([]);
+  const pages = manual + readFileSync(`${root}/docs/operate/automation.md`, 'utf8');
+  expect(examples.filter((file) => !pages.includes(`examples/${file})`))).toEqual([]);
 });
 
 test('config.json is valid', () => {

@@ -1,4 +1,4 @@
-import { useServers } from '../../state/cluster/use-rows';
+import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { useLevel } from '../../state/sign-in/use-level';
 import { useMayRun } from '../../state/sign-in/use-person';
 import { useClusterKey } from '../../state/use-page-search';
@@ -19,8 +19,11 @@ export function ReplaceLink({ server, isNamed = true }: ReplaceLinkProps) {
   const { t } = useTranslation();
   const key = useClusterKey();
   const level = useLevel();
-  const isCore = useServers().rows.some(({ name, jetstream }) => name === server && jetstream === false);
-  if (!useMayRun('serverRemove') || level === 'account' || isCore) return null;
+  const known = useServers().rows.find(({ name }) => name === server);
+  const metas = useCluster()?.metas ?? [];
+  const isClustered =
+    known === undefined || (known.jetstream !== false && metas.some(({ domain }) => domain === known.domain));
+  if (!useMayRun('serverRemove') || level === 'account' || !isClustered) return null;
   return (
     <ButtonLink href={paths.replace(key, server)}>
       {isNamed ? t('replace:linkNamed', { server: nameInWidth(server, 24) }) : t('replace:link')}

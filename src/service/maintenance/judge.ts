@@ -63,6 +63,8 @@ export function sceneOf(
     const reason = `No server named ${literal(name)} is responding or listed in the meta group.`;
     return err(model.summary.unnamedPeers.length > 0 ? waiting(reason) : refused(reason));
   }
+  if (model.summary.alone.includes(server.name))
+    return err(refused(`${literal(name)} is a standalone server, so no other can take over from it.`));
   const [grant = null] = grants.values();
   return ok({ view, server, grant, cluster: evacuationClusterOf(model), consumers: [...model.consumers.values()] });
 }
