@@ -3,8 +3,8 @@ import { useEffect, useMemo } from 'react';
 import type { GrantChange } from '../../contract/features/runs';
 import { isPassed } from '../../domain/actions/checklists/checklist';
 import { figuresOf, readFigures, writeFigures } from '../../domain/actions/checklists/comparison';
+import { areStreamsCurrent } from '../../domain/actions/checklists/current-picture';
 import {
-  areStreamsCurrent,
   maintenanceModes,
   maintenanceOf,
   type Maintenance,

@@ -1,7 +1,8 @@
 /** What the gate makes of one view of the cluster. */
 import { planLeadersOff, stepsOfPlan } from '../../domain/actions/balance/leaders';
 import { consumerBlockers } from '../../domain/actions/checklists/blockers';
-import { isPictureCurrent, recoveryBlockers } from '../../domain/actions/checklists/recovery';
+import { isPictureCurrent } from '../../domain/actions/checklists/current-picture';
+import { recoveryBlockers } from '../../domain/actions/checklists/recovery';
 import { healthyStep } from '../../domain/actions/checklists/rolling-restart';
 import { startRiskOf } from '../../domain/actions/checklists/start-risk';
 import { leadersStep } from '../../domain/actions/checklists/steps';

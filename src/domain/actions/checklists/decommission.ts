@@ -8,6 +8,7 @@ import { hasUnlocatedReplicas } from '../rules/server-loss';
 import { mayHoldUnloaded } from '../rules/unloaded-accounts';
 import { blockersOf } from './blockers';
 import { isPassed, lockLaterSteps, type ChecklistStep, type ChecklistStepState, type Decommission } from './checklist';
+import { isRemoved } from './removed';
 import { stopStep } from './steps';
 
 /**
@@ -168,12 +169,4 @@ function healthyStep(cluster: EvacuationCluster, name: ServerName, meta: MetaGro
 
 export function isMoving({ phase }: EvacuationRow): boolean {
   return phase.kind === 'moves' || phase.kind === 'fills';
-}
-
-/** No longer a peer according to the meta leader, which may know it only by its id. */
-export function isRemoved(name: ServerName, meta: MetaGroup | undefined): boolean {
-  return (
-    meta?.leadership.kind === 'led' &&
-    !meta.peers.some(({ server, peer }) => server === name || peer === peerIdOf(name))
-  );
 }

@@ -8,7 +8,8 @@ import { isForeseen, isOver } from '../../cluster/diagnosis/planned-stop';
 import { evacuationClusterOf, type EvacuationCluster, type EvacuationRun } from '../evacuation/evacuation';
 import { consumerBlockers } from './blockers';
 import { figuresOf, readFigures, writeFigures } from './comparison';
-import { areStreamsCurrent, maintenanceModes, maintenanceOf, type MaintenanceChoices } from './maintenance';
+import { areStreamsCurrent } from './current-picture';
+import { maintenanceModes, maintenanceOf, type MaintenanceChoices } from './maintenance';
 import { pageHolder } from './stop-grant';
 import { assetsOf, secondFailures, tagOf } from './stop-impact';
 

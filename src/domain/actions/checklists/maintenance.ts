@@ -1,6 +1,6 @@
 import type { DomainName, ServerName } from '../../base/ids';
-import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
-import type { ConsumerModel, RoundModel, ServerModel } from '../../cluster/model/cluster-model';
+import type { ServerMs } from '../../base/time';
+import type { ConsumerModel, ServerModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
 import type { EvacuationCluster, EvacuationRun } from '../evacuation/evacuation';
 import { isChanging } from '../preconditions/group';
@@ -52,18 +52,6 @@ export interface Maintenance {
   readonly current: ChecklistStep | null;
   /** `null` once the server is back. */
   readonly impact: StopImpact | null;
-}
-
-/** Older streams are not relied on, even if the budget puts more than this between their polls (ms). */
-const maxStreamsAge: DurationMs = 45_000;
-const streamPolls: readonly RoundModel['request'][] = ['placement', 'account', 'configuration'];
-
-/** A live connection is not enough: streams are not polled while a tab is hidden or the connection is down. */
-export function areStreamsCurrent(rounds: readonly RoundModel[], now: LocalMs): boolean {
-  return rounds.some(
-    ({ request, answered, endedAt }) =>
-      streamPolls.includes(request) && answered.length > 0 && now - endedAt <= maxStreamsAge,
-  );
 }
 
 /** The steps of a restart, a longer absence, a removal or a rolling restart. */

@@ -9,8 +9,8 @@ import { isInService, isLate, isNotResponding } from '../../cluster/model/presen
 import { evacuationClusterOf, type EvacuationCluster } from '../evacuation/evacuation';
 import { consumerBlockers, streamBlockers } from './blockers';
 import type { Blocker } from './checklist';
-import { isRemoved } from './decommission';
-import { areStreamsCurrent } from './maintenance';
+import { isPictureCurrent } from './current-picture';
+import { isRemoved } from './removed';
 import { unhealthyAmong } from './self-reported-health';
 import { pageHolder, type StopGrant } from './stop-grant';
 
@@ -46,9 +46,4 @@ export function hasLapsed(grant: StopGrant, model: ClusterModel): boolean {
     return metas.some(isOwn) && metas.filter(isOwn).every((meta) => isRemoved(grant.server, meta));
   const isDue = model.now >= grant.until || (grant.holder === pageHolder && server.id !== grant.process);
   return isDue && recoveryBlockers(evacuationClusterOf(model), [...model.consumers.values()], server).length === 0;
-}
-
-export function isPictureCurrent({ link, rounds, now, summary }: ClusterModel): boolean {
-  const isLoaded = summary.reading === null && summary.readingConsumers === null;
-  return link === 'live' && isLoaded && areStreamsCurrent([...rounds.values()], now);
 }

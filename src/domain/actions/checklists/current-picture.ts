@@ -1,0 +1,19 @@
+import type { DurationMs, LocalMs } from '../../base/time';
+import type { ClusterModel, RoundModel } from '../../cluster/model/cluster-model';
+
+/** Older streams are not relied on, even if the budget puts more than this between their polls (ms). */
+const maxStreamsAge: DurationMs = 45_000;
+const streamPolls: readonly RoundModel['request'][] = ['placement', 'account', 'configuration'];
+
+/** A live connection is not enough: streams are not polled while a tab is hidden or the connection is down. */
+export function areStreamsCurrent(rounds: readonly RoundModel[], now: LocalMs): boolean {
+  return rounds.some(
+    ({ request, answered, endedAt }) =>
+      streamPolls.includes(request) && answered.length > 0 && now - endedAt <= maxStreamsAge,
+  );
+}
+
+export function isPictureCurrent({ link, rounds, now, summary }: ClusterModel): boolean {
+  const isLoaded = summary.reading === null && summary.readingConsumers === null;
+  return link === 'live' && isLoaded && areStreamsCurrent([...rounds.values()], now);
+}
