@@ -53,7 +53,7 @@ for (const line of ['2.15', '2.10'] as const) {
     const later = await context.newPage();
     await later.goto(address);
     await press(later, /^Runs|run/);
-    await expect(later.getByTestId('run').last()).toContainText('Finished', { timeout: 30_000 });
+    await expect(later.getByTestId('run').first()).toContainText('Finished', { timeout: 30_000 });
     await later.keyboard.press('Escape');
     await expect(later.getByTestId('overview-sentence')).toHaveText('Healthy', patient);
     console.log(`${line}: from ${before.join(', ')} to ${(await countsOf(cluster)).join(', ')}`);

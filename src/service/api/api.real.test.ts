@@ -121,7 +121,7 @@ it(
   },
 );
 
-describe('the API', () => {
+describe('the API', patient, () => {
   it.each([
     ['viewer', [200, 200, 200, 200, 200, 200, 403, 403, 403]],
     ['operator', [200, 200, 200, 200, 200, 200, 409, 409, 200]],
@@ -161,8 +161,8 @@ describe('the API', () => {
   });
 });
 
-describe('the commands', () => {
-  it('exit with 0 only with the grant', patient, async () => {
+describe('the commands', patient, () => {
+  it('exit with 0 only with the grant', async () => {
     const maintenance = (words: string) => conclave(`maintenance ${words} --service ${url}`);
     expect(await maintenance('begin n3')).toMatch(/^2 .*--accept-elections/s);
     expect(await maintenance('begin n3 --accept-elections')).toMatch(/^0 .*Safe to stop n3/s);

@@ -74,7 +74,7 @@ export async function runSteps(
     const state = await runWhenAdmitted(step, port, (next) => onStep(index, next));
     onStep(index, state);
     if (state.kind !== 'stopped') continue;
-    const isPassedOver = 'from' in step && state.why.kind === 'refused' && ownReasons.includes(state.why.reason);
+    const isPassedOver = !('basis' in step) && state.why.kind === 'refused' && ownReasons.includes(state.why.reason);
     if (!isPassedOver) return false;
     isComplete = false;
   }

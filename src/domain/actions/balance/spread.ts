@@ -72,8 +72,8 @@ function takesReplicas({ presence, metaRole }: ServerModel): boolean {
 class SpreadDraft {
   readonly loads: Map<ServerName, ReplicaLoad>;
   readonly #placer: ReplicaPlacer;
-  /** What each server can still give. A replica that has moved is not moved again. */
-  readonly #offers: ReadonlyMap<ServerName | null, Set<StreamModel>>;
+  /** What each server can still give, best first. A replica that has moved is not moved again. */
+  readonly #offers: ReadonlyMap<ServerName, Set<StreamModel>>;
   readonly #moved = new Map<StreamKey, StreamModel>();
 
   constructor(
@@ -83,9 +83,8 @@ class SpreadDraft {
   ) {
     this.#placer = new ReplicaPlacer(servers);
     this.loads = new Map(servers.map(({ name }) => [name, noLoad]));
-    this.#offers = new Map(servers.map(({ name }) => [name, new Set()]));
     for (const stream of streams) for (const { server } of stream.replicas) this.#add(server, stream, 1);
-    for (const stream of fit) for (const { server } of stream.replicas) this.#offers.get(server)?.add(stream);
+    this.#offers = new Map(servers.map((server) => [server.name, this.#offersOf(server, fit)]));
   }
 
   next(): ReplicaMove | null {
@@ -116,15 +115,22 @@ class SpreadDraft {
     return { replicas: own.replicas - least.replicas, bytes: own.bytes - least.bytes };
   }
 
+  #offersOf(server: ServerModel, fit: readonly StreamModel[]): Set<StreamModel> {
+    const surplus = this.surplusOf(server);
+    const bestSize = surplus.bytes / Math.max(surplus.replicas, 1);
+    const misfit = (stream: StreamModel) => Math.abs(bytesOfReplica(stream) - bestSize);
+    // Moving a leader costs an election, and an R1 stream has no other replica to serve meanwhile.
+    const cost = (stream: StreamModel) =>
+      Number(leaderOf(stream) === server.name) + Number(stream.replicas.length === 1);
+    const held = fit.filter((stream) => peersOf(stream).includes(server.name));
+    return new Set(held.sort((a, b) => cost(a) - cost(b) || misfit(a) - misfit(b)));
+  }
+
   #moveOff(server: ServerModel): ReplicaMove | null {
     const from = server.name;
-    const surplus = this.surplusOf(server);
     const offers = this.#offers.get(from);
-    if (surplus.replicas < 2 || offers === undefined) return null;
-    const misfit = (stream: StreamModel) => Math.abs(bytesOfReplica(stream) - surplus.bytes / surplus.replicas);
-    // Moving a leader costs an election, and an R1 stream has no other replica to serve meanwhile.
-    const cost = (stream: StreamModel) => Number(leaderOf(stream) === from) + Number(stream.replicas.length === 1);
-    for (const stream of [...offers].sort((a, b) => cost(a) - cost(b) || misfit(a) - misfit(b))) {
+    if (this.surplusOf(server).replicas < 2 || offers === undefined) return null;
+    for (const stream of offers) {
       const [to] = this.#placer.candidates(this.#moved.get(stream.key) ?? stream, from);
       if (to === undefined) offers.delete(stream);
       else if (this.#loadOf(from).replicas - this.#loadOf(to).replicas > 1 && !peersOf(stream).includes(to))
