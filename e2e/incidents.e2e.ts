@@ -30,7 +30,7 @@ test('a crash is one incident, which can be acknowledged and muted, and ends wit
   await expect(guide.getByRole('heading', { level: 2 })).toBeFocused();
   await expect(guide.getByRole('link', { name: 'ORDERS / RETURNS' })).toBeVisible();
   await expect(guide.getByTestId('likely-cause')).toContainText('The process has ended');
-  await expect(guide.getByTestId('guide-step').last()).toContainText(/same server name.*systemctl restart nats-server/);
+  await expect(guide.getByTestId('guide-step').nth(2)).toContainText(/same server name.*systemctl restart nats-server/);
   await guide.getByLabel('How the servers are run').selectOption('Docker');
   await expect(guide.getByTestId('recovery-check').first()).toHaveAttribute('data-state', 'open');
   await expectCleanInBothThemes(page);
