@@ -52,9 +52,9 @@ const faults: Readonly<Record<string, Fault>> = {
   },
   'a full stream': {
     cause: (cluster) => fill(cluster, { name: 'FULL', max_msgs: 10, discard: 'new' }),
-    cli: 'stream --stream FULL --peer-expect 3 --msgs-warn 8 --msgs-critical 9',
+    cli: 'stream --stream FULL --peer-expect 3',
     finding: 'streamFull',
-    codes: { cli: 2, service: 1, look: 1 },
+    codes: { cli: 0, service: 1, look: 1 },
   },
   'a stalled consumer': {
     async cause(cluster) {

@@ -7,11 +7,11 @@ import { startCluster } from '../../../scripts/cluster/cluster.mjs';
 import { realisticName, realisticServers } from '../../../scripts/demo/realistic.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { serviceProgram } from '../../../scripts/setup/build.mjs';
-import { askApp } from '../../../src/testing/account-api';
+import { askApp, createStream } from '../../../src/testing/account-api';
 import { startReceiver } from '../../../src/testing/webhook-receiver';
 import { goTo, waitForHealthy } from '../../support/console';
 import { proceedTo, verdict } from '../../support/maintenance';
-import { startCountedTraffic } from '../../support/numbered-traffic';
+import { startCountedTraffic, startPublishers } from '../../support/numbered-traffic';
 import { afterServices, clientUrl, stopServices } from '../../support/service';
 import { startWorld, type Cluster } from '../../support/world';
 import { serveForScripts } from './scripted-service';
@@ -153,14 +153,21 @@ test('no second server is released', async ({ page }) => {
     await succeeds('end n1');
   });
   await test.step('while a replica lags', async () => {
+    // On n1, n3 and n4. With both routes held, no election lets n4 catch up.
+    await createStream(cluster, { name: 'LAGS', subjects: ['LAGS'], num_replicas: 3, placement: { tags: ['!az:b'] } });
     const leader = async () =>
-      ((await askApp(cluster, 'STREAM.INFO.WIDE')) as { cluster: { leader: string } }).cluster.leader;
-    await askApp(cluster, 'STREAM.LEADER.STEPDOWN.WIDE', { placement: { preferred: 'n3' } }).catch(() => undefined);
+      ((await askApp(cluster, 'STREAM.INFO.LAGS')) as { cluster: { leader: string } }).cluster.leader;
+    if ((await leader()) !== 'n3')
+      await askApp(cluster, 'STREAM.LEADER.STEPDOWN.LAGS', { placement: { preferred: 'n3' } });
     await expect.poll(leader, patient).toBe('n3');
-    cluster.holdRoute('n3', 'n4');
-    await waits('begin n1', 'WIDE', 6);
-    cluster.releaseRoute('n3', 'n4');
+    const traffic = await startPublishers(cluster, ['LAGS']);
     await succeeds('begin n1');
+    await succeeds('cancel n1');
+    for (const from of ['n1', 'n3']) cluster.holdRoute(from, 'n4');
+    await waits('begin n1', 'not in sync', 15);
+    for (const from of ['n1', 'n3']) cluster.releaseRoute(from, 'n4');
+    await succeeds('begin n1');
+    await traffic.stop();
   });
   await expectEachOnce();
 });
