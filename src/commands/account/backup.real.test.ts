@@ -1,7 +1,7 @@
 import '../../testing/engine/websocket';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, assert, beforeAll, expect, it, vi } from 'vitest';
 import { headers, NatsError, type NatsConnection } from 'nats.ws';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../../scripts/cluster/version.mjs';
@@ -285,9 +285,14 @@ describeLines('2.12')('stream backup and restore on nats-server %s', (line) => {
     const left = await waitFor(settled, { what: 'what is left' });
     if (isNew) {
       expect(left).toMatchObject({ kind: 'part' });
-      const { state } = await (await outside.jetstreamManager()).streams.info('CUT');
-      expect(left).toMatchObject({ found: { messages: state.messages } });
-      await (await outside.jetstreamManager()).streams.delete('CUT');
+      const { streams } = await outside.jetstreamManager();
+      // The server may still be storing what it had received, so the count lies between two readings of its own.
+      const stored = async () => (await streams.info('CUT')).state.messages;
+      const [before, part, after] = [await stored(), await next.value('restoreRemains', { command }), await stored()];
+      assert(part.kind === 'part');
+      expect(part.found.messages).toBeGreaterThanOrEqual(before);
+      expect(part.found.messages).toBeLessThanOrEqual(after);
+      await streams.delete('CUT');
     } else {
       expect(left).toEqual({ kind: 'name' });
       await next.value('freeRestoredName', { command });
