@@ -132,3 +132,20 @@ describe('the replacement of a server', () => {
     await shows('done');
   });
 });
+
+it('a spread shows the move under way beside one that it has passed over', async () => {
+  const cluster = generateCluster({ servers: 4, streams: 0, accounts: ['APP'] });
+  const streams = ['A', 'B', 'C'].map((name) => addStream(cluster, 'APP', name, ['n1', 'n2', 'n3']));
+  await openConsole(code, cluster, 'servers?open=spread');
+  const start = await until(() => screen.getByText('Move 2 replicas'));
+  for (const stream of streams) {
+    stream.lastSeq += 50_000;
+    stream.behind.set('n2', 50_000);
+  }
+  await pass(12_000);
+
+  fireEvent.click(start);
+
+  const shown = () => screen.getAllByTestId('spread-step').map(({ dataset }) => dataset['state']);
+  await until(() => expect(shown()).toEqual(['stopped', 'running']));
+});

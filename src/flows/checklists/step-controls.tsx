@@ -34,7 +34,8 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   const { isInProgress, carryOut } = useStepsInProgress(isBlocked ? null : (current?.id ?? null));
   const id = isInProgress || moving || current?.state === 'unknown' ? null : current?.id;
   const states = agreed?.states ?? [];
-  const failed = states.findIndex(({ kind }) => kind === 'stopped');
+  // Earlier ones were passed over.
+  const failed = states.findLastIndex(({ kind }) => kind === 'stopped');
   const failure = (id === 'leaders' || id === 'balance') && agreed?.steps[failed];
   const button = (label: string, { steps }: LeaderSteps, onConfirm: () => void) => (
     <GuardedButton

@@ -1,7 +1,7 @@
 import { bytesOfReplica, maxReplicaMoves, replicaLoads, type SpreadPlan } from '../../domain/actions/balance/spread';
 import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
 import { leaderOf } from '../../domain/actions/preconditions/group';
-import { isStepDone, phaseOfRun, type Run } from '../../domain/runs/run';
+import { isStepDone, phaseOfRun, type Run, type RunStep } from '../../domain/runs/run';
 import { compareNames } from '../../lib/compare-names';
 import { useStaleness } from '../../state/engine/use-engine-state';
 import { useRows } from '../../state/engine/use-topic';
@@ -71,10 +71,6 @@ export function SpreadProgress({ run, cluster }: { readonly run: Run; readonly c
   const { t } = useTranslation();
   const { rows: steps } = useRows('runSteps', { run: run.id });
   const isStale = useStaleness() !== null;
-  const current = steps.find(({ state }) => !isStepDone(state));
-  const stream = cluster.streams.find(
-    ({ key }) => current?.command.kind === 'streamMove' && current.command.stream === key,
-  );
   return (
     <>
       <p role="status" className="type-strong">
@@ -85,15 +81,32 @@ export function SpreadProgress({ run, cluster }: { readonly run: Run; readonly c
       ) : (
         <Loads columns={[[t('checks:comparison.now'), replicaLoads(cluster)]]} />
       )}
-      {current && stream && !['paused', 'cancelled'].includes(run.state) && (
-        <div className={`${row} [&_.truncate]:whitespace-normal`}>
-          <StreamPath stream={stream} />
-          <Status {...stepStatus(t, current.state)} />
-        </div>
-      )}
+      {steps.map((step, index) => needsAttention(step) && <MoveRow key={index} step={step} cluster={cluster} />)}
       {phaseOfRun(run) === 'active' && <p className="text-text-2">{t('runs:goesOn')}</p>}
       {run.state === 'done' && <p className="text-text-2">{t('moves:spread.leaders')}</p>}
     </>
+  );
+}
+
+/** The move under way, those that were passed over, and the one that has stopped the run. */
+function needsAttention({ state }: RunStep): boolean {
+  return state.kind === 'stopped' ? state.why.kind !== 'called' : state.kind !== 'waiting' && !isStepDone(state);
+}
+
+function MoveRow({
+  step: { command, state },
+  cluster,
+}: {
+  readonly step: RunStep;
+  readonly cluster: EvacuationCluster;
+}) {
+  const { t } = useTranslation();
+  const stream = cluster.streams.find(({ key }) => command.kind === 'streamMove' && command.stream === key);
+  return (
+    <div data-testid="spread-step" data-state={state.kind} className={`${row} [&_.truncate]:whitespace-normal`}>
+      {stream && <StreamPath stream={stream} />}
+      <Status {...stepStatus(t, state)} />
+    </div>
   );
 }
 
