@@ -160,6 +160,10 @@ export const parts = {
     what: 'The example scripts under traffic; no second grant after a lag, an expiry, a dead script or a killed service',
     ...checks('automation/gate'),
   },
+  'automation/slow-link': {
+    what: 'A scripted restart and a check over 300 ms and 1 Mbit/s, with 3,000 consumers',
+    ...checks('automation/slow-link'),
+  },
   'automation/check': {
     what: '`conclave check`, with and without the service, beside `nats server check` on five faults',
     ...checks('automation/check'),

@@ -18,6 +18,9 @@ import { serveForScripts } from './scripted-service';
 
 const patient = { timeout: 60_000 };
 
+const leaderOf = async (cluster: Cluster, stream: string) =>
+  ((await askApp(cluster, `STREAM.INFO.${stream}`)) as { cluster: { leader: string } }).cluster.leader;
+
 test.afterEach(() => stopServices());
 
 /** Runs an example as it is. Its `ssh` and `kubectl` only ask for a restart and return, as `--no-block` would. */
@@ -114,7 +117,7 @@ test('no second server is released', async ({ page }) => {
   afterServices(() => world.dispose());
   const { cluster } = world;
   const expectEachOnce = await startCountedTraffic(cluster, { A: 3, WIDE: 5 });
-  const { service, conclave } = await serveForScripts(cluster, { urls: [clientUrl(cluster.server('n5'))] });
+  const { service, env, conclave } = await serveForScripts(cluster, { urls: [clientUrl(cluster.server('n5'))] });
   const succeeds = async (words: string) => expect(await conclave(`maintenance ${words}`)).toMatchObject({ code: 0 });
   const waits = async (words: string, reason: string, seconds = 8) =>
     expect(await conclave(`maintenance ${words} --timeout ${seconds}`)).toEqual({
@@ -124,6 +127,17 @@ test('no second server is released', async ({ page }) => {
   await page.goto(service.address);
   await waitForHealthy(page);
 
+  await test.step('after a script was killed while its leaders moved', async () => {
+    const words = ['maintenance', 'begin', await leaderOf(cluster, 'WIDE'), '--service', service.url];
+    const script = spawn(process.execPath, [serviceProgram, ...words], { env });
+    const exit = once(script, 'exit');
+    for await (const line of createInterface(script.stderr))
+      if (line.startsWith('Moving leaders')) script.kill('SIGKILL');
+    expect(await exit).toEqual([null, 'SIGKILL']);
+    await succeeds('begin n1 --timeout 90');
+    await waits('begin n2', 'n1 is in maintenance');
+    await succeeds('cancel n1');
+  });
   await test.step('after a script has ended between begin and end', async () => {
     await succeeds('begin n1');
     await Promise.all([
@@ -155,8 +169,7 @@ test('no second server is released', async ({ page }) => {
   await test.step('while a replica lags', async () => {
     // On n1, n3 and n4. With both routes held, no election lets n4 catch up.
     await createStream(cluster, { name: 'LAGS', subjects: ['LAGS'], num_replicas: 3, placement: { tags: ['!az:b'] } });
-    const leader = async () =>
-      ((await askApp(cluster, 'STREAM.INFO.LAGS')) as { cluster: { leader: string } }).cluster.leader;
+    const leader = () => leaderOf(cluster, 'LAGS');
     if ((await leader()) !== 'n3')
       await askApp(cluster, 'STREAM.LEADER.STEPDOWN.LAGS', { placement: { preferred: 'n3' } });
     await expect.poll(leader, patient).toBe('n3');
