@@ -32,7 +32,7 @@ function describeStopReason(t: Translate, why: StopReason): string {
     case 'refused':
       return t(`refusals:${why.reason}`);
     case 'notVerified':
-      return t(`actions:notVerified.${why.reason}`);
+      return why.reason === 'running' ? t('runs:copyingStep') : t(`actions:notVerified.${why.reason}`);
     case 'failed':
       return t('actions:failed', { description: literal(why.description) });
     case 'silent':

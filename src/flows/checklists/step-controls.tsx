@@ -34,7 +34,7 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   const { isInProgress, carryOut } = useStepsInProgress(isBlocked ? null : (current?.id ?? null));
   const id = isInProgress || moving || current?.state === 'unknown' ? null : current?.id;
   const states = agreed?.states ?? [];
-  // Earlier ones were passed over.
+  // The last says why the run has stopped.
   const failed = states.findLastIndex(({ kind }) => kind === 'stopped');
   const failure = (id === 'leaders' || id === 'balance') && agreed?.steps[failed];
   const button = (label: string, { steps }: LeaderSteps, onConfirm: () => void) => (

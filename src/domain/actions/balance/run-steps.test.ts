@@ -54,6 +54,14 @@ describe('a sequence of commands', () => {
     expect(await statesOf({})).toEqual({ states: [done, done, done], runs: 3 });
   });
 
+  it('names the server whose outage has left a step unverified', async () => {
+    const copying = { kind: 'notVerified', reason: 'running' } as const;
+    const outage = { kind: 'silent', server: n1 } as const;
+    const alarms = [null, outage];
+    const ran = await statesOf({ run: () => Promise.resolve(ok(copying)), alarm: () => alarms.shift() ?? null });
+    expect(ran).toEqual({ states: [stop(copying), stop(outage)], runs: 1 });
+  });
+
   it('stops at the first step that is unverified, failed or not sent', async () => {
     const ends: readonly (readonly [Outcome, StopReason])[] = [
       [

@@ -74,6 +74,9 @@ export async function runSteps(
     const state = await runWhenAdmitted(step, port, (next) => onStep(index, next));
     onStep(index, state);
     if (state.kind !== 'stopped') continue;
+    // The step itself must stay unverified, so the next one names the likely cause.
+    const alarm = state.why.kind === 'notVerified' && index + 1 < steps.length ? port.alarm() : null;
+    if (alarm?.kind === 'silent') onStep(index + 1, stopped(alarm));
     const isPassedOver = !('basis' in step) && state.why.kind === 'refused' && ownReasons.includes(state.why.reason);
     if (!isPassedOver) return false;
     isComplete = false;

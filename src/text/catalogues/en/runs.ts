@@ -33,6 +33,7 @@ export default {
   resume: 'Resume…',
   open: 'Open',
   steps: 'All steps',
+  copyingStep: 'Not in sync yet when the run stopped. Check the stream.',
   interruptedStep: 'May have been done before the service stopped. Check before you resume.',
   notNow: 'That was not possible. Check the state of the run and try again.',
   trouble: {

@@ -33,6 +33,7 @@ export default {
   resume: '继续…',
   open: '打开',
   steps: '全部步骤',
+  copyingStep: '任务停止时尚未同步。请检查该流。',
   interruptedStep: '可能已在服务停止前执行。继续之前请先检查。',
   notNow: '无法执行。请检查任务状态后重试。',
   trouble: {
