@@ -38,6 +38,8 @@ for (const line of ['2.15', '2.10'] as const) {
     await press(page, 'Spread replicas…');
     await expect(page.getByTestId('spread')).toContainText(/Moves 3[01] replicas/, patient);
     await expectClean(page);
+    await page.setViewportSize({ width: 360, height: 800 });
+    await expect(page.getByTestId('spread').getByRole('table')).toBeInViewport({ ratio: 1 });
     await press(page, /^Move \d+ replicas/);
     await press(page, 'Pause');
     await expect(page.getByTestId('spread')).toHaveAttribute('data-state', 'paused', patient);

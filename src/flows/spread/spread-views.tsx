@@ -120,7 +120,7 @@ function Loads({ columns }: { readonly columns: readonly (readonly [title: strin
         <tr className="type-label text-text-3">
           <th className="text-left font-normal">{t('actions:targetServer')}</th>
           {columns.map(([title]) => (
-            <th key={title} className="text-right font-normal">
+            <th key={title} className="text-right font-normal whitespace-nowrap">
               {title}
             </th>
           ))}
@@ -129,7 +129,7 @@ function Loads({ columns }: { readonly columns: readonly (readonly [title: strin
       <tbody>
         {names.map((name) => (
           <tr key={name} className="border-t border-line">
-            <th scope="row" className="py-1 text-left font-normal">
+            <th scope="row" className="w-2/5 max-w-0 py-1 text-left font-normal">
               <Name text={name} among="server" />
             </th>
             {columns.map(([title, loads]) => (
