@@ -67,7 +67,7 @@ export function StreamTable({
       sort={sort}
       {...(onSort === undefined ? {} : { onSort })}
       filter={filter}
-      filterText={filterText}
+      filterText={streamFilterText}
       fill={fill}
       // As a page of its own, it can be the first view.
       isUrgent={fill}
@@ -80,7 +80,7 @@ export function StreamTable({
 
 const keyOf = ({ key }: StreamModel) => key;
 
-const filterText = (stream: StreamModel) =>
+export const streamFilterText = (stream: StreamModel) =>
   `${stream.accountName} ${stream.name} ${stream.domain} ${leaderOf(stream)} ${stream.config?.subjects.join(' ') ?? ''}`;
 
 /** The API level that a server needs to run the stream. Servers report it from 2.11 on. */

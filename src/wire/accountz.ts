@@ -1,6 +1,7 @@
 import { accountId } from '../domain/base/ids';
+import type { SubjectMapping } from '../domain/replies/accounts';
 import type { AccountzReply } from '../domain/replies/servers';
-import { named, nameOrNull, optional, rows } from './decode';
+import { entries, field, fields, list, text, named, nameOrNull, optional, rows } from './decode';
 import { systemFamily } from './family';
 
 /** `$SYS.REQ.SERVER.*.ACCOUNTZ` without an account in the request. */
@@ -9,3 +10,12 @@ export const accountzReply = systemFamily<AccountzReply>('ACCOUNTZ', (data, serv
   systemAccount: optional(data, 'system_account', nameOrNull(accountId), null),
   accounts: rows(data, 'accounts', named(accountId)),
 }));
+
+/** The same for one account, of which only the subject mappings are read. */
+export const accountMappingsReply = systemFamily<readonly SubjectMapping[]>('ACCOUNTZ', (data) =>
+  optional(field(data, 'account_detail', fields), 'mappings', entries(subjectMapping), []),
+);
+
+function subjectMapping(source: string, value: unknown): SubjectMapping {
+  return { source, destinations: list((one) => field(fields(one), 'subject', text))(value) };
+}

@@ -1,9 +1,12 @@
 import { bucketOf, type BucketKind } from '../../domain/base/bucket-names';
 import { streamPlace } from '../../domain/base/ids';
 import type { AccountModel, ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { conditionOf } from '../../domain/cluster/model/health';
 import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
+import type { SubjectRoute } from '../../domain/config/stream/subject-route';
 import { literal } from '../../text/literal';
 import { joinFacts } from '../../text/locale';
+import { fullName } from '../../text/name-label';
 import { paths } from '../../text/paths';
 import type { Translate } from '../../text/translator';
 import type { OfferedScreens } from './use-screens';
@@ -126,5 +129,19 @@ export function consumerEntry(
     detail: joinFacts([t('palette:kind.consumer'), hasOneAccount ? literal(consumer.streamName) : within]),
     within,
     href: paths.consumer(cluster, streamPlace(consumer.stream), consumer.name),
+  };
+}
+
+/** Says in brief where a subject goes, and leads to the rest. */
+export function subjectEntry(t: Translate, cluster: string, route: SubjectRoute, isPartial: boolean): PaletteEntry {
+  const { subject, stores, unknownStreams } = route;
+  const [only] = stores;
+  const none = t(isPartial || unknownStreams > 0 ? 'streams:route.noneKnown' : 'streams:route.none');
+  const first = only && joinFacts([literal(only.stream.name), t(`model:health.${conditionOf(only.stream)}`)]);
+  return {
+    id: 'subject',
+    text: t('streams:route.title', { subject: fullName(subject) }),
+    detail: stores.length > 1 ? t('streams:count', { count: stores.length }) : (first ?? none),
+    href: paths.streams(cluster, { filter: subject }),
   };
 }

@@ -6,6 +6,8 @@ export interface PaletteIndex {
   readonly actions: readonly PaletteAction[];
   /** Matches that have no entry. */
   readonly unlisted?: number;
+  /** The query as a subject. It comes last, but always has room. */
+  readonly subject?: PaletteEntry | null;
 }
 
 /** Fewer letters than these are more likely the start of a name than of an action. Chinese needs only two. */
@@ -16,11 +18,12 @@ const namesAction = /^(?:.{3}|\p{Script=Han})/u;
  * address of the current page, whose actions come first.
  */
 export function searchPalette(
-  { entries, actions, unlisted = 0 }: PaletteIndex,
+  { entries, actions, unlisted = 0, subject }: PaletteIndex,
   query: string,
   here: string,
   maxResults: number,
 ): { readonly shown: readonly PaletteEntry[]; readonly more: number } {
+  const room = subject ? maxResults - 1 : maxResults;
   const words = wordsOf(query);
   const named = ranked(entries, words);
   const offered = actions
@@ -31,15 +34,18 @@ export function searchPalette(
     .map((match) => ({ ...match, distance: isAt(here, match.entry.href) ? -match.entry.href.length : 0 }))
     .toSorted((a, b) => a.rank - b.rank || a.distance - b.distance);
   const shown = [
-    ...named.slice(0, maxResults).map(({ entry }) => entry),
-    ...offered.slice(0, Math.max(maxResults - named.length, 0)).map(({ entry, index, action }) => ({
+    ...named.slice(0, room).map(({ entry }) => entry),
+    ...offered.slice(0, Math.max(room - named.length, 0)).map(({ entry, index, action }) => ({
       id: `${action.label} ${entry.id}`,
       text: `${action.label} ${entry.text}`,
       detail: entry.detail,
       href: action.href(index),
     })),
   ];
-  return { shown, more: unlisted + named.length + offered.length - shown.length };
+  return {
+    shown: subject ? [...shown, subject] : shown,
+    more: unlisted + named.length + offered.length - shown.length,
+  };
 }
 
 export function wordsOf(text: string): readonly string[] {

@@ -12,6 +12,7 @@ import {
 } from '../../state/actions/asset-actions';
 import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { useStreams } from '../../state/cluster/use-streams';
+import { useSubjectRoute } from '../../state/cluster/use-subject-route';
 import { useConsumerList } from '../../state/cluster/use-trends';
 import { useFlows, type Flows } from '../../state/flows';
 import { useRights } from '../../state/sign-in/use-person';
@@ -31,6 +32,7 @@ import {
   screenEntries,
   serverEntry,
   streamEntry,
+  subjectEntry,
   taskEntries,
   type PaletteAction,
   type PaletteEntry,
@@ -131,7 +133,12 @@ export function usePaletteIndex(
   const areConsumersMissing = wantsConsumers && (!consumers.loaded || row?.summary.readingConsumers !== null);
   const isReading = streams.isReading || areConsumersMissing || !candidates.isCurrent;
   const unlisted = candidates.isCurrent ? candidates.more : 0;
-  return useMemo(() => ({ ...index, unlisted, isReading }), [index, unlisted, isReading]);
+  const route = useSubjectRoute(query, streams.rows);
+  const isPartial = streams.isReading || row?.summary.unseenAccounts.length !== 0;
+  return useMemo(() => {
+    const subject = route && subjectEntry(t, cluster, route, isPartial || route.isReading);
+    return { ...index, unlisted, isReading, subject };
+  }, [t, cluster, index, unlisted, isReading, route, isPartial]);
 }
 
 const noCandidates = { rows: [], more: 0, query: null, among: 0 };

@@ -3,6 +3,7 @@ import type { AccountId } from '../../domain/base/ids';
 import type { AccountList } from '../../domain/cluster/model/account-usage';
 import { conclaveClientName, type ClientList, type ClientQuery } from '../../domain/cluster/model/client-list';
 import type { PollFailure } from '../../domain/cluster/model/server-poll';
+import type { AccountMappings } from '../../domain/replies/accounts';
 import { mapValue, type Result } from '../../lib/result';
 import { ofAccount } from '../access';
 import { account, server, shape, text } from '../arguments/fields';
@@ -27,6 +28,14 @@ export const usageContract = {
       args: (query, own) => ({ ...query, account: own }),
       value: (poll, own) => mapValue(poll, (list) => ownClients(list, own)),
     },
+  }),
+  mappings: operation({
+    access: ofAccount('viewer', 'read'),
+    args: v.object({ account: v.nullable(account) }),
+    value: typed<AccountMappings>(),
+    audit: 'readsOnly',
+    isShared: true,
+    tenant: { args: (_, own) => ({ account: own }), every: tenantLimits.accountsEvery },
   }),
   accounts: operation({
     access: ofAccount('viewer', 'read'),

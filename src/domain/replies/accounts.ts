@@ -74,3 +74,12 @@ export interface AccountClaims {
   readonly maxLeafNodes: Limit;
   readonly tiers: readonly TierLimits[];
 }
+
+/** An account's subject mapping. With several destinations, chance or the publisher's cluster decides. */
+export interface SubjectMapping {
+  readonly source: string;
+  readonly destinations: readonly string[];
+}
+
+/** An account without an entry could not be read. */
+export type AccountMappings = readonly { readonly account: AccountId; readonly mappings: readonly SubjectMapping[] }[];

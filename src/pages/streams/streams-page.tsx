@@ -1,8 +1,12 @@
 import { useMemo, useState } from 'react';
 import * as v from 'valibot';
+import { accountId } from '../../domain/base/ids';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { conditionOf, conditions } from '../../domain/cluster/model/health';
+import type { SubjectRoute } from '../../domain/config/stream/subject-route';
 import { useCluster } from '../../state/cluster/use-rows';
 import { useStreamList } from '../../state/cluster/use-streams';
+import { useSubjectRoute } from '../../state/cluster/use-subject-route';
 import { useRowTrends } from '../../state/cluster/use-trends';
 import { useFlows } from '../../state/flows';
 import { useMay } from '../../state/sign-in/use-person';
@@ -11,7 +15,7 @@ import { literal } from '../../text/literal';
 import { formatList } from '../../text/locale';
 import { paths } from '../../text/paths';
 import { Button, ButtonLink } from '../../ui/button';
-import { sortOf, sortText } from '../../ui/data-table/column';
+import { filterRows, sortOf, sortText } from '../../ui/data-table/column';
 import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { maxRowsAtOnce } from '../../ui/data-table/use-shown-rows';
 import { EmptyState } from '../../ui/empty-state';
@@ -23,7 +27,8 @@ import { useTranslation } from '../../ui/translate';
 import { AccountFilter } from '../../widgets/account-filter';
 import { PartialChip } from '../../widgets/partial-chip';
 import { PeriodChip } from '../../widgets/poll-coverage';
-import { StreamTable } from '../../widgets/stream-table';
+import { streamFilterText, StreamTable } from '../../widgets/stream-table';
+import { RoutePanel } from './subject-route/route-panel';
 
 const search = v.object({
   filter: searchText(''),
@@ -48,15 +53,16 @@ export function StreamsPage() {
   );
   const trends = useRowTrends(streams.loaded ? 'stream' : null);
   const [{ filter, sort, account, health }, set] = usePageSearch(search);
-  const rows = useMemo(
-    () =>
-      streams.rows.filter(
-        (stream) =>
-          (account === '' || stream.account === account) &&
-          (health === '' || conditionOf(stream) === health || stream.health === health),
-      ),
-    [streams.rows, account, health],
+  const accountShown = account === '' ? null : accountId(account);
+  const inAccount = useMemo(
+    () => streams.rows.filter((stream) => account === '' || stream.account === account),
+    [streams.rows, account],
   );
+  const route = useSubjectRoute(filter, inAccount, accountShown);
+  const rows = useMemo(() => {
+    const found = route === null ? inAccount : streamsFor(route, inAccount);
+    return found.filter((stream) => health === '' || conditionOf(stream) === health || stream.health === health);
+  }, [inAccount, route, health]);
   const [keys, setKeys] = useState<ReadonlySet<string>>(new Set());
   const selected = useMemo(
     () => (keys.size === 0 ? [] : streams.rows.filter((stream) => keys.has(stream.key))),
@@ -118,7 +124,15 @@ export function StreamsPage() {
           })}
         />
       )}
-      <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
+      {streams.loaded && route?.isReading === false && (
+        <RoutePanel
+          route={route}
+          streams={inAccount}
+          account={accountShown}
+          isPartial={isReading || unseen.length > 0}
+        />
+      )}
+      <div className="flex min-h-40 flex-1 flex-col rounded-panel border border-line bg-panel">
         {shown === null ? (
           <TableSkeleton label={t('model:loading')} lines={12} />
         ) : (
@@ -129,7 +143,7 @@ export function StreamsPage() {
             hrefOf={(stream) => paths.stream(key, stream)}
             sort={sortOf(sort)}
             onSort={(next) => set({ sort: sortText(next) })}
-            filter={filter}
+            filter={route === null ? filter : ''}
             choice={BulkActions && { keys, onChange: setKeys, isLoading: !streams.loaded }}
             isPartial={!streams.loaded || isReading || unseen.length > 0}
             empty={
@@ -154,4 +168,9 @@ export function StreamsPage() {
       </div>
     </Page>
   );
+}
+
+/** Those that store the subject, and those that contain it as text: it may be half typed, or be a server's name. */
+function streamsFor({ subject, stores }: SubjectRoute, streams: readonly StreamModel[]): readonly StreamModel[] {
+  return [...new Set([...stores.map(({ stream }) => stream), ...filterRows(streams, streamFilterText, subject)])];
 }

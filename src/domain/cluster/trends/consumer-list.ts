@@ -135,7 +135,7 @@ function rowOf(
     account: stream.account,
     accountName: stream.accountName,
     mark,
-    state: stateOf(consumer),
+    state: consumerStateOf(consumer),
     mode: config === null ? null : config.deliverSubject === null ? 'pull' : 'push',
     isDurable: config?.durable ?? false,
     leader: group.leadership.kind === 'led' ? group.leadership.by : null,
@@ -153,7 +153,7 @@ function rowOf(
   };
 }
 
-function stateOf({ mark, delivery, paused }: ConsumerModel): ConsumerState {
+export function consumerStateOf({ mark, delivery, paused }: ConsumerModel): ConsumerState {
   switch (mark) {
     case 'crit':
       return 'unavailable';

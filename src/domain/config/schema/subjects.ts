@@ -116,6 +116,20 @@ function canMatch(a: string, b: string): boolean {
   return a === b || /^[*>]/.test(a) || /^[*>]/.test(b);
 }
 
+/** The subjects that match both, as servers route messages; `null` if there are none. */
+export function intersectionOf(a: string, b: string): string | null {
+  const [left, right] = [a.split('.'), b.split('.')];
+  const common: string[] = [];
+  for (const [index, own] of left.entries()) {
+    const other = right[index];
+    if (other === undefined) return null;
+    if (own === '>' || other === '>') return [...common, ...(own === '>' ? right : left).slice(index)].join('.');
+    if (own !== other && own !== '*' && other !== '*') return null;
+    common.push(own === '*' ? other : own);
+  }
+  return left.length === right.length ? common.join('.') : null;
+}
+
 /** The first overlapping pair of subjects, one from each list; `null` if there is none. */
 export function overlapBetween(
   first: readonly string[],

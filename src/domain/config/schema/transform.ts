@@ -92,6 +92,13 @@ function nameOf(token: string): string | null {
   return functionNamePattern.test(name) ? name.toLowerCase() : null;
 }
 
+/** The function that a token of a destination calls, in lower case; `null` for a literal token. */
+export function callIn(token: string): { readonly name: string; readonly given: readonly string[] } | null {
+  if (/^\$[+-]?\d+$/.test(token)) return { name: 'wildcard', given: [token.slice(1)] };
+  const name = nameOf(token);
+  return name === null ? null : { name, given: (callPattern.exec(token)?.[2] ?? '').split(/,\s*/) };
+}
+
 function tokenFault(token: string, wildcards: number, plainSource: boolean): TransformFault | null {
   const used = wildcardsUsed(token);
   if (used === 'unknownFunction' || used === 'badArguments') return { kind: used, token };
@@ -108,11 +115,10 @@ interface WildcardUse {
 
 /** Returns `null` for a literal token. */
 function wildcardsUsed(token: string): WildcardUse | 'unknownFunction' | 'badArguments' | null {
-  if (/^\$[+-]?\d+$/.test(token)) return { name: 'wildcard', indexes: [Number(token.slice(1))] };
-  if (!isCall(token)) return null;
-  const name = nameOf(token);
-  if (name === null) return 'unknownFunction';
-  const given = (callPattern.exec(token)?.[2] ?? '').split(/,\s*/);
+  const call = callIn(token);
+  if (call === null) return isCall(token) ? 'unknownFunction' : null;
+  const { name, given } = call;
+  if (!isCall(token)) return { name, indexes: given.map(Number) };
   if (name === 'partition') {
     const [partitions, ...indexes] = given.map(integer);
     if (partitions === undefined || partitions === null) return 'badArguments';

@@ -1,5 +1,6 @@
 import { AccountsPoll, type AccountsPollDeps } from '../../../collect/polls/accounts-poll';
 import { pollClients, type ClientsPollDeps } from '../../../collect/polls/clients-poll';
+import { pollMappings } from '../../../collect/polls/mappings-poll';
 import { PollMeter } from '../../../collect/rounds/poll-meter';
 import { StreamingFinder } from '../../../collect/streaming/finder';
 import type { AccountList } from '../../../domain/cluster/model/account-usage';
@@ -46,6 +47,7 @@ export class UsageModule implements EngineModule {
 
   readonly operations: Partial<OpHandlers> = {
     clients: async (query) => ok(await this.finder.clients(query)),
+    mappings: async ({ account }) => ok(await pollMappings(this.polls, account)),
     accounts: async () => ok(await this.#accountsMeter.pace(() => this.#accounts.poll())),
   };
 }

@@ -1,7 +1,7 @@
 /** The palette, the list of shortcuts and the saved views. */
 export default {
   title: 'Jump to anything',
-  placeholder: 'A name, or an action such as “purge orders”',
+  placeholder: 'A name, a subject, or an action such as “purge orders”',
   none: 'No results',
   reading: 'Still reading streams and consumers. More results may follow.',
   more_one: '{{count}} more result. Keep typing to narrow the list.',

@@ -1,6 +1,6 @@
 export default {
   title: '跳转到任意位置',
-  placeholder: '名称或操作，例如“删除 orders”',
+  placeholder: '名称、主题或操作，例如“删除 orders”',
   none: '无结果',
   reading: '仍在读取流和消费者，可能还有更多结果。',
   more_other: '还有 {{count}} 个结果，继续输入可缩小范围。',

@@ -1,0 +1,144 @@
+import { useMemo, type ReactNode } from 'react';
+import type { AccountId } from '../../../domain/base/ids';
+import type { StreamModel } from '../../../domain/cluster/model/cluster-model';
+import { conditionOf } from '../../../domain/cluster/model/health';
+import { nearestSubjects } from '../../../domain/config/stream/nearest-subjects';
+import type { StoringStream, SubjectRoute } from '../../../domain/config/stream/subject-route';
+import { useAccountNames } from '../../../state/account/use-account-names';
+import { useClusterKey } from '../../../state/use-page-search';
+import { literal, shorten } from '../../../text/literal';
+import { formatList, joinFacts, joinSentences } from '../../../text/locale';
+import { fullName } from '../../../text/name-label';
+import { paths } from '../../../text/paths';
+import { Panel } from '../../../ui/panel';
+import { useTranslation } from '../../../ui/translate';
+import { useThrottled } from '../../../ui/use-throttled';
+import { Name } from '../../../widgets/name';
+import { useHasOneAccount } from '../../../widgets/one-account';
+import { Status } from '../../../widgets/status';
+import { MatchingConsumers } from './matching-consumers';
+import { Subscribers } from './subscribers';
+
+/** With more, the list of streams below says enough. */
+const maxDetailed = 3;
+
+interface RoutePanelProps {
+  readonly route: SubjectRoute;
+  /** Those among which it was looked up. */
+  readonly streams: readonly StreamModel[];
+  readonly account: AccountId | null;
+  /** Streams may be missing. */
+  readonly isPartial: boolean;
+}
+
+/** Where a subject goes: to which streams, consumers and subscribers. */
+export function RoutePanel({ route, streams, account, isPartial }: RoutePanelProps) {
+  const { t } = useTranslation();
+  const nameOf = useAccountNames();
+  const { subject, stores, mapped, unknownStreams, hasAllMappings } = route;
+  const mappings = [...mapped].slice(0, maxDetailed).map(([id, subjects]) =>
+    t(subjects.length === 1 ? 'streams:route.mapped' : 'streams:route.mappedToAny', {
+      account: literal(nameOf(id)),
+      subjects: formatList(subjects.map(literal), 'or'),
+    }),
+  );
+  return (
+    <Panel title={t('streams:route.title', { subject: fullName(subject) })} padding="none" className="shrink-0">
+      <div data-testid="subject-route" className="divide-y divide-line wrap-anywhere *:px-3 *:py-2">
+        {mappings.length > 0 && <RouteFact label={t('streams:route.mapping')}>{joinSentences(mappings)}</RouteFact>}
+        {stores.length === 0 && (
+          <NoStream route={route} streams={streams} isPartial={isPartial || unknownStreams > 0} />
+        )}
+        {stores.length > maxDetailed ? (
+          <RouteFact label={t('streams:route.stream')}>{t('streams:route.listed', { count: stores.length })}</RouteFact>
+        ) : (
+          stores.map((store) => <Store key={store.stream.key} store={store} />)
+        )}
+        <RouteFact label={t('streams:route.subscribers')}>
+          <Subscribers route={route} account={account} streams={streams} />
+        </RouteFact>
+        <p className="type-small text-text-3">
+          {joinSentences([
+            unknownStreams > 0 ? t('streams:route.unknownStreams', { count: unknownStreams }) : '',
+            hasAllMappings ? '' : t('streams:route.unknownMappings'),
+            t('streams:route.scope'),
+          ])}
+        </p>
+      </div>
+    </Panel>
+  );
+}
+
+function RouteFact({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+  return (
+    <dl className="grid items-baseline gap-x-4 @lg:grid-cols-[7rem_minmax(0,1fr)]">
+      <dt className="type-label text-text-3">{label}</dt>
+      <dd className="flex flex-wrap items-center gap-x-4 leading-6">{children}</dd>
+    </dl>
+  );
+}
+
+function StreamLink({ stream }: { readonly stream: StreamModel }) {
+  const cluster = useClusterKey();
+  return (
+    <a href={paths.stream(cluster, stream)} className="underline">
+      <Name text={useHasOneAccount() ? stream.name : `${stream.accountName} / ${stream.name}`} />
+    </a>
+  );
+}
+
+function Store({ store }: { readonly store: StoringStream }) {
+  const { t } = useTranslation();
+  const { stream, patterns, storedAs } = store;
+  const listed = (subjects: readonly string[]) => ({
+    subjects: shorten(formatList(subjects.map(literal), 'comma'), 300),
+  });
+  return (
+    <div>
+      <RouteFact label={t('streams:route.stream')}>
+        <StreamLink stream={stream} />
+        <Status mark={stream.mark} word={t(`model:health.${conditionOf(stream)}`)} />
+        <span className="text-text-2">
+          {joinFacts([
+            t('streams:route.matches', listed(patterns)),
+            stream.config?.other['subject_transform'] === undefined
+              ? ''
+              : t('streams:route.storedAs', listed(storedAs)),
+          ])}
+        </span>
+      </RouteFact>
+      <RouteFact label={t('streams:consumers')}>
+        <MatchingConsumers store={store} />
+      </RouteFact>
+    </div>
+  );
+}
+
+function NoStream({ route: { subject }, streams, isPartial }: Omit<RoutePanelProps, 'account'>) {
+  const { t } = useTranslation();
+  // Comparing thousands of subjects is too slow for each poll.
+  const among = useThrottled(streams, streams.length > 1000 ? 30_000 : 0);
+  const nearest = useMemo(() => nearestSubjects(subject, among), [subject, among]);
+  return (
+    <div>
+      <RouteFact label={t('streams:route.stream')}>
+        <Status
+          mark={isPartial ? 'unknown' : 'warn'}
+          word={t(isPartial ? 'streams:route.noneKnown' : 'streams:route.none')}
+        />
+      </RouteFact>
+      {nearest.length > 0 && (
+        <RouteFact label={t('streams:route.nearest')}>
+          <ul>
+            {nearest.map(({ stream, pattern }) => (
+              <li key={`${stream.key} ${pattern}`} className="flex flex-wrap items-baseline gap-x-3">
+                <Name text={pattern} className="type-mono" />
+                <StreamLink stream={stream} />
+              </li>
+            ))}
+          </ul>
+        </RouteFact>
+      )}
+    </div>
+  );
+}

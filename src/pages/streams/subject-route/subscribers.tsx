@@ -1,0 +1,87 @@
+import type { AccountId } from '../../../domain/base/ids';
+import { groupByApplication } from '../../../domain/cluster/model/applications';
+import { allOpenConnections, type Client } from '../../../domain/cluster/model/client-list';
+import type { StreamModel } from '../../../domain/cluster/model/cluster-model';
+import type { SubjectRoute } from '../../../domain/config/stream/subject-route';
+import { useAccountNames } from '../../../state/account/use-account-names';
+import { useClients } from '../../../state/cluster/use-usage';
+import { useClusterKey } from '../../../state/use-page-search';
+import { unknownText } from '../../../text/format';
+import { formatNumber, joinFacts } from '../../../text/locale';
+import { fullName } from '../../../text/name-label';
+import { paths } from '../../../text/paths';
+import { useTranslation } from '../../../ui/translate';
+import { useThrottled } from '../../../ui/use-throttled';
+import { addressOf } from '../../../widgets/clients/client-rows';
+import { Name } from '../../../widgets/name';
+import { useHasOneAccount } from '../../../widgets/one-account';
+
+const maxNamed = 5;
+const maxLookups = 4;
+/** Each lookup asks every server, so not each key press may start one (ms). */
+const typingPause = 1000;
+
+interface SubscribersProps {
+  readonly route: SubjectRoute;
+  readonly account: AccountId | null;
+  readonly streams: readonly StreamModel[];
+}
+
+/** The clients that subscribe to a subject, or to what their account maps it to. */
+export function Subscribers({ route: { subject, mapped }, account, streams }: SubscribersProps) {
+  const { t } = useTranslation();
+  if (useThrottled(subject, typingPause) !== subject) return <span className="text-text-2">{t('ui:loading')}</span>;
+  const isMappedEverywhere = mapped.size > 0 && streams.every((stream) => mapped.has(stream.account));
+  const lookups = [
+    ...(isMappedEverywhere ? [] : [{ account, subject }]),
+    ...[...mapped].flatMap(([id, subjects]) => subjects.map((one) => ({ account: id, subject: one }))),
+  ];
+  return (
+    <ul>
+      {lookups.slice(0, maxLookups).map((lookup) => (
+        <li key={JSON.stringify(lookup)} className="flex flex-wrap items-baseline gap-x-4">
+          {mapped.size > 0 && <Name text={lookup.subject} className="type-mono" />}
+          <Lookup {...lookup} mapped={mapped} />
+        </li>
+      ))}
+      {lookups.length > maxLookups && <li className="text-text-2">{t('incidents:holdUp.partial')}</li>}
+    </ul>
+  );
+}
+
+function Lookup({
+  account,
+  subject,
+  mapped,
+}: Pick<SubjectRoute, 'subject' | 'mapped'> & Pick<SubscribersProps, 'account'>) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const nameOf = useAccountNames();
+  const hasOneAccount = useHasOneAccount();
+  const { value, failure } = useClients({ ...allOpenConnections, account, subject });
+  if (failure !== null || value === null)
+    return <span className="text-text-2">{t(failure === null ? 'ui:loading' : 'incidents:holdUp.unread')}</span>;
+  const isMappedAway = (client: Client) => account === null && client.account !== null && mapped.has(client.account);
+  const groups = groupByApplication(value.clients.filter((client) => !client.isOwn && !isMappedAway(client)));
+  const names = groups.slice(0, maxNamed).map(({ name, clients }) => {
+    const [first] = clients;
+    const within = hasOneAccount || first.account === null ? '' : `${nameOf(first.account)} / `;
+    const times = clients.length > 1 ? ` ${t('activity:times', { times: formatNumber(clients.length) })}` : '';
+    return fullName(within + (name ?? first.user ?? addressOf(first) ?? unknownText)) + times;
+  });
+  const more = groups.length > maxNamed ? [t('incidents:more', { count: groups.length - maxNamed })] : [];
+  return (
+    <>
+      {groups.length === 0 ? (
+        <span>{t('streams:route.noSubscriber')}</span>
+      ) : (
+        <a href={paths.clients(cluster, { account: account ?? '', subject })} className="underline">
+          {joinFacts([...names, ...more])}
+        </a>
+      )}
+      {(value.isCut || value.unresponsive.length > 0) && (
+        <span className="text-text-2">{t('incidents:holdUp.partial')}</span>
+      )}
+    </>
+  );
+}
