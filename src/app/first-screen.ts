@@ -7,7 +7,10 @@ import { parseRoute } from './shell/route-info';
 
 /** The screens that a page most often opens on, and the rows that each shows first. */
 const firstScreens = {
-  overview: { Screen: OverviewPage, topics: ['cluster', 'servers', 'activity', 'incidents', 'incidentRecords'] },
+  overview: {
+    Screen: OverviewPage,
+    topics: ['cluster', 'servers', 'activity', 'incidents', 'incidentRecords', 'findingRecords'],
+  },
   streams: { Screen: StreamsPage, topics: ['cluster', 'firstStreams'] },
 } as const;
 

@@ -1,6 +1,7 @@
 import type { TopicName } from '../contract/contract';
 import type { StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
+import type { HistoryQuery } from '../domain/cluster/model/history-query';
 import type { TrendQuery } from '../domain/cluster/trends/trend';
 import type { ConnectionState } from '../domain/replies/observation';
 import type { ConnectProblem, OpError } from '../domain/session/access/errors';
@@ -100,6 +101,7 @@ export interface TopicFilter {
   /** The name of one of that stream's consumers. */
   readonly consumer?: string;
   readonly trend?: TrendQuery;
+  readonly history?: HistoryQuery;
   readonly run?: string;
 }
 

@@ -67,6 +67,7 @@ function localeOf(language: Language, timeZone: string | undefined, hour12: bool
 }
 
 let locale = localeOf('en', undefined, false);
+const zones: { local: string | undefined; isUtc: boolean } = { local: undefined, isUtc: false };
 
 /** Switches the conventions. `app/i18n` calls this together with the switch of the messages. */
 export function setLocale(language: Language): void {
@@ -75,7 +76,33 @@ export function setLocale(language: Language): void {
 
 /** Sets the time zone of all dates and times, by its IANA name. `null`: the browser's. */
 export function setTimeZone(timeZone: string | null): void {
-  locale = localeOf(locale.language, timeZone ?? undefined, locale.hour12);
+  zones.local = timeZone ?? undefined;
+  setUtc(zones.isUtc);
+}
+
+/** Sets whether UTC takes the place of that time zone. */
+export function setUtc(isUtc: boolean): void {
+  zones.isUtc = isUtc;
+  locale = localeOf(locale.language, isUtc ? 'UTC' : zones.local, locale.hour12);
+}
+
+export function isUtcShown(): boolean {
+  return zones.isUtc;
+}
+
+/** What a clock in the time zone shows at a time, read as if that were UTC. */
+export function toWallTime(ms: number): number {
+  return Date.parse(`${formatDay(ms)}T${locale.exactClock.format(ms)}Z`) + (ms % 1000);
+}
+
+export function fromWallTime(wall: number): number {
+  const guess = wall - (toWallTime(wall) - wall);
+  return wall - (toWallTime(guess) - guess);
+}
+
+/** `UTC`, `GMT+1`. */
+export function formatZone(ms: number): string {
+  return locale.zone.formatToParts(ms).find((part) => part.type === 'timeZoneName')?.value ?? '';
 }
 
 /** Sets whether times of day have am and pm. Exact times never do, so that they match server logs. */
@@ -155,7 +182,7 @@ export function formatMoment(ms: number): string {
 
 /** With milliseconds and time zone, for tooltips and the clipboard: `2026-11-21 01:03:46.912 UTC`. */
 export function formatExact(ms: number): string {
-  const zone = locale.zone.formatToParts(ms).find((part) => part.type === 'timeZoneName')?.value ?? '';
+  const zone = formatZone(ms);
   return `${formatDay(ms)} ${locale.exactClock.format(ms)}.${String(new Date(ms).getMilliseconds()).padStart(3, '0')} ${zone}`.trim();
 }
 

@@ -9,6 +9,7 @@ import {
 import { selectionText } from '../domain/cluster/failure-impact/selection';
 import type { ClusterPart } from '../domain/cluster/model/cluster-part';
 import { bucketOf, type BucketKind } from '../domain/base/bucket-names';
+import type { TimeRange } from '../domain/cluster/trends/trend';
 
 /** Query parameters of a URL: sort, filter, tab. Empty values are omitted. */
 export type Search = Readonly<Record<string, string | undefined>>;
@@ -120,4 +121,17 @@ function place(cluster: string, parts: readonly string[], search: Search = {}): 
 /** The screens under Accounts. */
 export function accountHrefs(cluster: string) {
   return { usage: paths.accounts(cluster), access: paths.access(cluster) };
+}
+
+/** A time range as query parameters. A period is in UTC, so that a link means the same to everyone. */
+export function rangeSearch(range: TimeRange | null): Readonly<Record<'range' | 'from' | 'to', string>> {
+  const iso = (at: number) => `${new Date(at).toISOString().slice(0, 19)}Z`;
+  if (range === null || typeof range === 'string') return { range: range ?? '', from: '', to: '' };
+  return { range: '', from: iso(range.from), to: iso(range.to) };
+}
+
+export function withRange(href: string, range: TimeRange | null): string {
+  if (range === null) return href;
+  const query = new URLSearchParams(Object.entries(rangeSearch(range)).filter(([, value]) => value !== ''));
+  return `${href}${href.includes('?') ? '&' : '?'}${query.toString()}`;
 }

@@ -3,8 +3,9 @@ import { Menu } from 'lucide-react';
 import { useCluster } from '../../state/cluster/use-rows';
 import { useStaleness } from '../../state/engine/use-engine-state';
 import { useContextLabel } from '../../state/service/served-cluster';
+import { useChosenRange } from '../../state/use-time-range';
 import { formatCount } from '../../text/format';
-import { paths } from '../../text/paths';
+import { paths, withRange } from '../../text/paths';
 import { Mark } from '../../ui/mark';
 import { toneText } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
@@ -12,7 +13,7 @@ import { Name } from '../../widgets/name';
 import { LazyClusterSwitch } from '../clusters/lazy-parts';
 import { Brand } from './logo';
 import type { NavItem } from './nav';
-import { useRouteInfo } from './route-info';
+import { useRouteInfo, type ScreenName } from './route-info';
 import { SessionPanel } from './session-panel';
 import { useScreens } from './use-screens';
 import { useWorstState } from './use-worst-state';
@@ -106,12 +107,16 @@ export interface NavListProps {
   readonly onFollow?: () => void;
 }
 
+/** These take over the time range of the page that is left. */
+const withTime: readonly ScreenName[] = ['overview', 'lag', 'activity'];
+
 /** Links to screens, each with its count, and a hairline between groups. */
 export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListProps) {
   const isStale = useStaleness() !== null;
   const row = useCluster();
   const here = useRouteInfo().screen;
   const { nameOf } = useScreens();
+  const range = useChosenRange();
   return (
     <nav aria-label={label} className="divide-y divide-line">
       {groups.map((group) => (
@@ -119,7 +124,7 @@ export function NavList({ label, cluster, groups, rowClass, onFollow }: NavListP
           {group.map(({ screen, icon: Icon, href, count }) => (
             <a
               key={screen}
-              href={href(cluster)}
+              href={withRange(href(cluster), withTime.includes(screen) && screen !== here ? range : null)}
               aria-current={screen === here ? 'page' : undefined}
               onClick={onFollow}
               className={clsx(

@@ -3,6 +3,7 @@ import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-cover
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import type { FailedMessage } from '../../domain/actions/audit/failed-message';
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
+import type { FindingRecord } from '../../domain/cluster/diagnosis/finding-record';
 import type { IncidentRecord } from '../../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../../domain/cluster/lag/lag-model';
 import type { LeaderHistory } from '../../domain/cluster/meta/leader-history';
@@ -13,6 +14,7 @@ import { ofAccount, ofCluster } from '../access';
 import { topic } from '../declare';
 
 export const historyContract = {
+  /** The latest events. Like the two kinds of records, it is narrowed by the filter's `history`. */
   'watch:activity': topic<ActivityRow>(ofAccount('wall', 'read')),
   /** One row for each account. While watched, the engine checks those from which it has not heard lately. */
   'watch:advisoryCoverage': topic<AdvisoryCoverage>(ofAccount('viewer', 'read')),
@@ -22,6 +24,8 @@ export const historyContract = {
   'watch:audit': topic<AuditEntry>(ofAccount('viewer', 'read')),
   /** The latest outages, and times in which a server was down. */
   'watch:incidentRecords': topic<IncidentRecord>(ofAccount('viewer', 'read')),
+  /** All other problems that the rules have found. */
+  'watch:findingRecords': topic<FindingRecord>(ofAccount('viewer', 'read')),
   /** The leader history of each meta group. */
   'watch:leaderships': topic<LeaderHistory>(ofCluster('viewer', 'read')),
   /** One row: the lagging replicas, worst first. */

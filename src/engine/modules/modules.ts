@@ -8,6 +8,7 @@ import { ClusterModule } from './cluster/module';
 import { DiagnosisModule } from './diagnosis/module';
 import { EvacuationModule } from './evacuation/module';
 import { ExpectedModule } from './expected/module';
+import { FindingRecordsModule } from './finding-records/module';
 import { HistoryModule } from './history/module';
 import { IncidentRecordsModule } from './incident-records/module';
 import { LagModule } from './lag/module';
@@ -39,6 +40,7 @@ export const engineModules: readonly ModuleClass[] = [
   ComparisonsModule,
   VerificationModule,
   DiagnosisModule,
+  FindingRecordsModule,
   StreamingModule,
   ActionsModule,
   RunsModule,

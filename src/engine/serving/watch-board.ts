@@ -21,6 +21,7 @@ const order: readonly TopicName[] = [
   'firstStreams',
   'trend',
   'incidentRecords',
+  'findingRecords',
   'activity',
   'audit',
   'leaderships',

@@ -45,6 +45,7 @@ const trendIds: Record<TrendKind, readonly string[]> = {
 };
 
 const filters: Record<keyof TopicFilter, readonly TopicFilter[]> = {
+  history: [{ history: {} }, { history: { part: { kind: 'stream', stream: foreign } } }],
   run: [{ run: 'none' }],
   stream: [{ stream: own }, { stream: foreign }],
   consumer: [
@@ -61,6 +62,7 @@ const isTrend: Record<TopicName, boolean> = {
   ...{ cluster: false, servers: false, streams: false, firstStreams: false, consumers: false, consumerList: false },
   ...{ consumersBehind: false, trend: true, rowTrends: true, activity: false, advisoryCoverage: false },
   losses: false,
+  findingRecords: false,
   balances: false,
   intents: false,
   ...{ failedMessages: false, incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
@@ -78,6 +80,7 @@ const watches = (Object.keys(isTrend) as TopicName[]).flatMap((topic) =>
     {},
     ...filters.stream,
     ...(topic.startsWith('run') ? filters.run : []),
+    ...(topic === 'activity' || topic.endsWith('Records') ? filters.history : []),
     ...(topic === 'balances' ? filters.consumer : []),
     ...filters.trend.slice(0, isTrend[topic] ? undefined : 1),
   ].map((filter) => ({

@@ -1,4 +1,5 @@
 import type { Count } from '../../domain/base/count';
+import { fromWallTime } from '../../text/locale';
 import { sequenceOf } from './messages-search-params';
 
 /** A position in a stream to jump to. */
@@ -12,7 +13,7 @@ export type RangeSide = 'first' | 'last';
 const units: Readonly<Record<string, number>> = { s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 };
 
 /**
- * Parses `4711`, `15m` (ago) or a date and time in the browser's time zone. Returns `null` for anything else. `now` is
+ * Parses `4711`, `15m` (ago) or a date and time in the time zone shown. Returns `null` for anything else. `now` is
  * in ms since 1970. A date and time stands for the `first` or the `last` millisecond of the day, minute or second typed.
  */
 export function positionOf(text: string, now: number, side: RangeSide = 'first'): Position | null {
@@ -31,6 +32,6 @@ function timeOf(text: string, side: RangeSide): number {
   // `Date` would take 31 February for a day in March.
   if (day === undefined || new Date(day).getUTCDate() !== Number(day.slice(-2))) return NaN;
   const whole = side === 'first' ? '00:00:00.000' : '23:59:59.999';
-  // Without a time of day, `Date` would also read the day in UTC.
-  return Date.parse(`${day}T${clock ?? ''}${whole.slice(clock?.length ?? 0)}${zone}`);
+  const time = Date.parse(`${day}T${clock ?? ''}${whole.slice(clock?.length ?? 0)}${zone || 'Z'}`);
+  return zone === '' && !Number.isNaN(time) ? fromWallTime(time) : time;
 }

@@ -118,7 +118,7 @@ function Totals({ usage }: { readonly usage: JetStreamUsage }) {
 }
 
 function History({ account: { id, name } }: { readonly account: AccountUsage }) {
-  return <TrendPanel {...useTrendCharts('account', id)} path={name} />;
+  return <TrendPanel {...useTrendCharts({ kind: 'account', account: id })} path={name} />;
 }
 
 function AccountClients({ account }: { readonly account: AccountId }) {

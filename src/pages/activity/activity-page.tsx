@@ -1,6 +1,7 @@
 import { Download } from 'lucide-react';
 import { useMemo } from 'react';
 import { auditLines, type AuditEntry } from '../../domain/actions/audit/entry';
+import { overlaps } from '../../lib/period';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { useIsRecognised } from '../../state/cluster/use-rows';
 import { useStatus } from '../../state/engine/use-engine-state';
@@ -20,6 +21,7 @@ import { eventSearch, isFiltered } from './event-search';
 import { EventsPanel } from './events-panel';
 import { IncidentsPanel } from './incidents-panel';
 import { selectOperations } from './operation-search';
+import { useShownPeriod } from './use-shown-period';
 
 /** Shows the cluster's incidents, who did what, and the changes made with Conclave. */
 export function ActivityPage() {
@@ -33,11 +35,21 @@ export function ActivityPage() {
       lead={t(hasIncidents ? 'audit:lead' : 'audit:leadWithoutIncidents')}
       actions={<EventFilters />}
     >
-      {showsAll && hasIncidents && <IncidentsPanel />}
+      {hasIncidents && (search.kind === '' || search.kind === 'outages') && <IncidentsPanel />}
       <EventsPanel />
       {showsAll ? <AuditLog /> : <MatchingOperations />}
     </Page>
   );
+}
+
+function useEntriesInRange() {
+  const { rows, loaded } = useRows('audit');
+  const { range, period } = useShownPeriod();
+  return {
+    rows: useMemo(() => rows.filter(({ at }) => overlaps({ from: at, to: at }, period)), [rows, period]),
+    loaded,
+    range,
+  };
 }
 
 /** No event tells of a deleted key or a rollup, so a filter finds them in the audit log. */
@@ -45,7 +57,7 @@ function MatchingOperations() {
   const { t } = useTranslation();
   const [search] = usePageSearch(eventSearch);
   const nameOf = useAccountNames();
-  const { rows } = useRows('audit');
+  const { rows } = useEntriesInRange();
   const entries = useMemo(() => {
     const textOf = (entry: AuditEntry) =>
       [entryName(t, entry), entryPath(entry, nameOf), entry.actor.person, entry.actor.user].join('\n');
@@ -57,7 +69,7 @@ function MatchingOperations() {
 function AuditLog() {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { rows, loaded } = useRows('audit');
+  const { rows, loaded, range } = useEntriesInRange();
   const certain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain !== true), [rows]);
   const uncertain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain === true), [rows]);
   // The audit log is read once the cluster is recognised, or later if the browser's database does not respond.
@@ -66,6 +78,7 @@ function AuditLog() {
   const save = () =>
     saveFile(new Blob([auditLines(rows, cluster)], { type: 'application/jsonl' }), `changes-${cluster}.jsonl`);
   if (!loaded) return <Skeleton label={t('model:loading')} />;
+  if (range !== null && rows.length === 0) return null;
   return (
     <>
       {(certain.length > 0 || uncertain.length === 0) && (

@@ -1,9 +1,10 @@
 import { isRoutine, type ActivityRow } from '../../domain/actions/audit/activity';
 import { accountOfEntry } from '../../domain/actions/audit/activity-filter';
 import { useClusterKey } from '../../state/use-page-search';
+import { useChosenRange } from '../../state/use-time-range';
 import { unknownText } from '../../text/format';
 import { formatExact, formatNumber, joinFacts } from '../../text/locale';
-import { paths } from '../../text/paths';
+import { paths, withRange } from '../../text/paths';
 import type { Column } from '../../ui/data-table/column';
 import { Mark } from '../../ui/mark';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -89,7 +90,7 @@ export function eventColumns(t: Translate, shortPath: (path: string) => string):
       width: 'minmax(10rem, 2.2fr)',
       priority: 3,
       cell: (row) =>
-        row.to !== null ? (
+        row.to !== null && row.kind !== 'streamMoved' ? (
           <LeaderChange from={row.from} to={row.to} />
         ) : (
           <Clipped text={joinFacts(detailTexts(t, row))} className="text-text-2" />
@@ -126,10 +127,11 @@ function EventName({ row }: { readonly row: ActivityRow }) {
 
 export function Target({ row: { subject, place }, among }: { readonly row: ActivityRow; readonly among?: 'other' }) {
   const cluster = useClusterKey();
+  const range = useChosenRange();
   if (subject === '') return nobody;
   if (place === null) return <Name text={subject} among={among} />;
   return (
-    <a href={paths.subject(cluster, place)} className="hover:underline">
+    <a href={withRange(paths.subject(cluster, place), range)} className="hover:underline">
       <Name text={subject} among={among} />
     </a>
   );

@@ -2,12 +2,14 @@ import { X } from 'lucide-react';
 import { activityGroups } from '../../domain/actions/audit/activity';
 import { useCluster } from '../../state/cluster/use-rows';
 import { usePageSearch } from '../../state/use-page-search';
+import { useTimeRange } from '../../state/use-time-range';
 import { Button } from '../../ui/button';
 import { Select } from '../../ui/field';
 import { FilterField } from '../../ui/filter-field';
 import { useTranslation } from '../../ui/translate';
 import { AccountFilter } from '../../widgets/account-filter';
 import { nameInWidth } from '../../widgets/text-width';
+import { RangeSwitch } from '../../widgets/trends/range-switch';
 import { eventSearch, noThing, thingOf } from './event-search';
 
 /** The controls that narrow the list of events. */
@@ -16,6 +18,7 @@ export function EventFilters() {
   const cluster = useCluster();
   const [search, set] = usePageSearch(eventSearch);
   const groups = activityGroups.filter((group) => group !== 'logins' || cluster?.tenant === undefined);
+  const time = useTimeRange(null);
   const thing = thingOf(search);
   return (
     <>
@@ -25,6 +28,7 @@ export function EventFilters() {
           <X size={14} aria-hidden />
         </Button>
       )}
+      <RangeSwitch {...time} offersAll />
       <FilterField label={t('activity:filter')} value={search.filter} onValue={(filter) => set({ filter })} />
       <Select
         label={t('activity:group')}

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import { activityGroups, groupOf, type ActivityRow } from '../../domain/actions/audit/activity';
-import { accountOfEntry, isAbout } from '../../domain/actions/audit/activity-filter';
+import { isGap, isSelected } from '../../domain/actions/audit/activity-filter';
 import {
   accountId,
   consumerKey,
@@ -10,7 +10,9 @@ import {
   streamKey,
   streamName,
 } from '../../domain/base/ids';
-import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
+import type { HistoryQuery } from '../../domain/cluster/model/history-query';
+import type { TimeRange } from '../../domain/cluster/trends/trend';
+import type { Period } from '../../lib/period';
 import { searchChoice, searchText } from '../../state/use-page-search';
 
 /** Names can be longer than the text of a filter. */
@@ -47,16 +49,25 @@ export function thingOf({ account, domain, stream, consumer, server }: EventSear
   return { kind: 'consumer', consumer: consumerKey(key, consumerName(consumer)), name: consumer } as const;
 }
 
-/** By all filters but the text, newest first. Gaps in the timeline are part of every selection that they affect. */
-export function selectEvents(rows: readonly ActivityRow[], search: EventSearch): readonly ActivityRow[] {
-  const thing: ClusterPart | null = thingOf(search);
-  const { kind, account } = search;
+/** What the engine selects by. A range up to now needs no period, because it sends the latest anyway. */
+export function queryOf(search: EventSearch, range: TimeRange | null): HistoryQuery {
+  const part = thingOf(search);
+  return {
+    ...(part && { part }),
+    ...(search.account !== '' && { account: accountId(search.account) }),
+    ...(range !== null && typeof range !== 'string' && { period: range }),
+  };
+}
+
+/** By all filters but the text, newest first. */
+export function selectEvents(
+  rows: readonly ActivityRow[],
+  search: EventSearch,
+  period?: Period,
+): readonly ActivityRow[] {
+  const query = queryOf(search, period ?? null);
   return rows
-    .filter((row) => {
-      if (row.kind === 'notRunning' || row.kind === 'link') return true;
-      if (row.kind === 'flood') return account === '' || account === row.account;
-      if (kind !== '' && groupOf(row) !== kind) return false;
-      return (account === '' || accountOfEntry(row) === account) && (thing === null || isAbout(row, thing));
-    })
-    .sort((a, b) => b.at - a.at || Number(b.id) - Number(a.id));
+    .filter((row) => isSelected(row, query) && (search.kind === '' || isGap(row) || groupOf(row) === search.kind))
+    .reverse()
+    .sort((a, b) => b.at - a.at);
 }

@@ -1,5 +1,5 @@
 import { useDeferredValue, useMemo } from 'react';
-import { isRoutine, maxEntries, type ActivityRow } from '../../domain/actions/audit/activity';
+import { activityGroups, isRoutine, maxEntries, shelfOf, type ActivityRow } from '../../domain/actions/audit/activity';
 import { useAccessHref } from '../../state/account/use-access-href';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { useShortPath } from '../../state/account/use-only-account';
@@ -8,11 +8,12 @@ import { useStatus } from '../../state/engine/use-engine-state';
 import { useRows } from '../../state/engine/use-topic';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { formatNumber, joinSentences } from '../../text/locale';
-import { paths } from '../../text/paths';
+import { paths, rangeSearch } from '../../text/paths';
 import { Button } from '../../ui/button';
 import { filterRows } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
 import { EmptyState } from '../../ui/empty-state';
+import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
@@ -20,7 +21,8 @@ import { searchableText } from '../../widgets/activity/activity-text';
 import { CoverageNotice } from '../../widgets/activity/coverage-notice';
 import { eventColumns } from './event-columns';
 import { EventDialog } from './event-dialog';
-import { eventSearch, isFiltered, noFilter, selectEvents } from './event-search';
+import { eventSearch, isFiltered, noFilter, queryOf, selectEvents } from './event-search';
+import { useShownPeriod } from './use-shown-period';
 
 const rowKey = ({ id }: ActivityRow) => id;
 const rowData = ({ kind, times }: ActivityRow) => ({
@@ -36,21 +38,26 @@ export function EventsPanel() {
   const cluster = useClusterKey();
   const [typed, set] = usePageSearch(eventSearch);
   const search = useDeferredValue(typed);
-  const { rows, loaded } = useRows('activity');
+  const { range, period } = useShownPeriod();
+  const { rows, loaded } = useRows('activity', { history: queryOf(search, range) });
   const nameOf = useAccountNames();
   const isObserver = useStatus()?.identity?.role === 'observer';
   const coverage = useAdvisoryCoverage().filter(({ account }) => search.account === '' || account === search.account);
   const missing = coverage.filter(({ state }) => state === 'missing');
   const shortPath = useShortPath();
   const columns = useMemo(() => eventColumns(t, shortPath), [t, shortPath]);
-  const { shown, routine } = useMemo(() => {
-    const selected = filterRows(selectEvents(rows, search), searchableText(t), search.filter);
+  const { shown, routine, isCut } = useMemo(() => {
+    const all = selectEvents(rows, search, period);
+    const selected = filterRows(all, searchableText(t), search.filter);
     return {
       shown: search.routine === 'shown' ? selected : selected.filter((row) => !isRoutine(row)),
+      isCut: activityGroups.some((group) => all.filter((row) => shelfOf(row) === group).length >= maxEntries),
       routine: selected.reduce((sum, row) => sum + (isRoutine(row) ? row.times : 0), 0),
     };
-  }, [rows, search, t]);
-  const open = typed.event === '' ? undefined : rows.find(({ id }) => id === typed.event);
+  }, [rows, search, period, t]);
+  const listed = rows.find(({ id }) => id === typed.event);
+  const linked = useRows('activity', typed.event === '' || listed ? null : { history: { event: typed.event } });
+  const open = listed ?? linked.rows[0];
   return (
     <>
       {missing.length > 0 && (
@@ -58,6 +65,8 @@ export function EventsPanel() {
           accounts={missing.map(({ account }) => ({ name: nameOf(account), href: accessHref(account) }))}
         />
       )}
+      {linked.loaded && !open && <Notice tone="unknown" title={t('activity:gone')} />}
+      {isCut && <Notice tone="unknown" title={t('activity:cut', { max: maxEntries })} />}
       <Panel
         title={t('audit:events')}
         meta={loaded ? formatNumber(shown.length) : undefined}
@@ -78,11 +87,13 @@ export function EventsPanel() {
             columns={columns}
             rowKey={rowKey}
             rowData={rowData}
-            rowHref={({ id }) => paths.activity(cluster, { ...search, event: id })}
-            isPartial={coverage.some(({ state }) => state !== 'received')}
+            rowHref={({ id }) => paths.activity(cluster, { ...search, ...rangeSearch(range), event: id })}
+            isPartial={isCut || coverage.some(({ state }) => state !== 'received')}
             empty={
               routine > 0 ? (
                 <EmptyState title={t('activity:onlyRoutine')} />
+              ) : range !== null ? (
+                <EmptyState title={t('activity:noneInRange')} />
               ) : isFiltered(search) ? (
                 <EmptyState
                   title={t('activity:noneFiltered')}
@@ -97,7 +108,7 @@ export function EventsPanel() {
           <Skeleton label={t('model:loading')} lines={6} />
         )}
         <p className="type-small px-3 py-1.5 text-text-3">
-          {joinSentences([t('activity:bound', { max: maxEntries }), isObserver ? t('activity:coverage.observer') : ''])}
+          {joinSentences([t('activity:bound'), isObserver ? t('activity:coverage.observer') : ''])}
         </p>
       </Panel>
       {open !== undefined && <EventDialog row={open} onClose={() => set({ event: '' })} />}

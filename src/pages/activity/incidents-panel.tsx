@@ -1,24 +1,36 @@
 import { useState } from 'react';
-import { useIncidentRecords } from '../../state/cluster/use-periods';
-import { useClusterKey } from '../../state/use-page-search';
+import { newestFirst, type PastIncident } from '../../domain/cluster/diagnosis/finding-record';
+import { extentInTime } from '../../domain/cluster/incidents/incident';
+import { overlaps } from '../../lib/period';
+import { useIncidentHistory } from '../../state/cluster/use-periods';
+import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { formatNumber } from '../../text/locale';
-import { paths } from '../../text/paths';
+import { paths, withRange } from '../../text/paths';
 import { Button } from '../../ui/button';
+import { filterRows } from '../../ui/data-table/column';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { IncidentList } from '../../widgets/incidents/incident-list';
+import { incidentTitle } from '../../widgets/incidents/incident-text';
+import { eventSearch, queryOf } from './event-search';
+import { useShownPeriod } from './use-shown-period';
 
 /** More would push the rest of the page out of sight. */
 const maxAtFirst = 3;
 
-/** The latest incidents, newest first. Absent if there were none. */
+/** The incidents that the filters select, newest first. Absent if there were none. */
 export function IncidentsPanel() {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { rows } = useIncidentRecords();
+  const [search] = usePageSearch(eventSearch);
+  const { range, period } = useShownPeriod();
+  const selected = useIncidentHistory({ history: queryOf(search, range) }).rows.filter((one) =>
+    overlaps(extentInTime(one), period),
+  );
+  const rows = filterRows(selected, (one) => [incidentTitle(t, one), ...namesIn(one)].join(' '), search.filter);
   const [showsAll, setShowsAll] = useState(false);
   if (rows.length === 0) return null;
-  const newest = rows.toSorted((a, b) => b.id - a.id);
+  const newest = newestFirst(rows);
   return (
     <Panel
       title={t('audit:incident.list')}
@@ -34,8 +46,14 @@ export function IncidentsPanel() {
     >
       <IncidentList
         incidents={showsAll ? newest : newest.slice(0, maxAtFirst)}
-        hrefOf={(place) => paths.subject(cluster, place)}
+        hrefOf={(place) => withRange(paths.subject(cluster, place), range)}
       />
     </Panel>
   );
+}
+
+function namesIn(incident: PastIncident): readonly string[] {
+  if ('code' in incident) return incident.subjects.map(({ name }) => name);
+  const { servers, unavailable, degraded } = incident;
+  return [...servers.map(({ name }) => name), ...[...unavailable.named, ...degraded.named].map(({ key }) => key)];
 }

@@ -9,6 +9,7 @@ import { useStreams } from '../../state/cluster/use-streams';
 import { useMoreAccessHref } from '../../state/sign-in/use-more-access';
 import { useTenant } from '../../state/sign-in/use-tenant';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useTimeRange } from '../../state/use-time-range';
 import { formatCount } from '../../text/format';
 import { literal } from '../../text/literal';
 import { paths } from '../../text/paths';
@@ -27,14 +28,12 @@ import { CoverageNote } from '../../widgets/coverage';
 import { BoardTable } from '../../widgets/lag/board-table';
 import { describeLagBoard, historyNote } from '../../widgets/lag/board-text';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
-import { spans } from '../../widgets/lag/history-ranges';
 import { PartialChip } from '../../widgets/partial-chip';
 import { StreamNames } from '../../widgets/stream-names';
 
 const search = v.object({
   filter: searchText(''),
   sort: searchText(''),
-  span: searchChoice(spans),
   view: searchChoice(['', 'table']),
 });
 
@@ -178,7 +177,8 @@ function History({ board }: { readonly board: LagBoard }) {
   const history = useLagHistory();
   const servers = useServers();
   const now = useCluster()?.now ?? 0;
-  const [{ span, view }, set] = usePageSearch(search);
+  const [{ view }, set] = usePageSearch(search);
+  const { range, onRange } = useTimeRange('hour');
   return (
     <HistoryPanel
       title={t('lag:history.title')}
@@ -188,8 +188,8 @@ function History({ board }: { readonly board: LagBoard }) {
       servers={servers.rows.map(({ name }) => name)}
       since={board.startedAt}
       now={now}
-      span={span}
-      onSpan={(next) => set({ span: next })}
+      range={range}
+      onRange={onRange}
       view={view}
       onView={(next) => set({ view: next })}
       note={historyNote(t, board)}

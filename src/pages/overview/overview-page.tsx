@@ -45,7 +45,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
   const isCurrent = useIsCurrent();
   const { tenant, accounts } = cluster;
   const servers = useServers();
-  const { onRange, ...chart } = useTrendCharts(tenant === undefined ? 'cluster' : 'account', tenant ?? '');
+  const chart = useTrendCharts(tenant === undefined ? { kind: 'cluster' } : { kind: 'account', account: tenant });
   const { trend, range } = chart;
   const { UnfinishedRestores } = useFlows();
   // The first page is complete soonest in one task. Any later one would hold up a page that is in use.
@@ -59,7 +59,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
   // Beside the verdict where there is room, and otherwise below what is wrong.
   const span = (
     <>
-      <RangeSwitch range={range} onRange={onRange} />
+      <RangeSwitch {...chart} />
       <RecordingNote trend={trend} range={range} />
     </>
   );
@@ -67,7 +67,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
     <Page
       title={<Verdict cluster={cluster} />}
       lead={<Reasons cluster={cluster} />}
-      actions={<div className="hidden max-w-60 flex-col items-end gap-1 text-right text-balance @3xl:flex">{span}</div>}
+      actions={<div className="hidden max-w-80 flex-col items-end gap-1 text-right text-balance @3xl:flex">{span}</div>}
     >
       {UnfinishedRestores !== undefined && <UnfinishedRestores />}
       {!isDegraded(cluster.problems) && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
@@ -79,7 +79,6 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1 @3xl:hidden">{span}</div>
       <HistoryPanel {...chart} path={accounts.find(({ id }) => id === tenant)?.name ?? ''} />
       <Later>
-        {' '}
         <ServersPanel
           cluster={cluster}
           servers={servers}

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
 import type { ClusterRow } from '../../contract/features/cluster';
 import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
-import type { TrendRange } from '../../domain/cluster/trends/trend';
+import type { TimeRange } from '../../domain/cluster/trends/trend';
 import { useRowTrends } from '../../state/cluster/use-trends';
 import type { TopicListing } from '../../state/engine/row-store';
 import { useClusterKey } from '../../state/use-page-search';
@@ -22,7 +22,7 @@ interface ServersPanelProps {
   readonly servers: TopicListing<ServerModel>;
   /** The meta groups that have no panel of their own. */
   readonly metas: readonly MetaGroup[];
-  readonly range: TrendRange;
+  readonly range: TimeRange;
 }
 
 /** The columns that show unless the user chooses otherwise. */

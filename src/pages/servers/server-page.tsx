@@ -10,10 +10,11 @@ import { useRowTrends } from '../../state/cluster/use-trends';
 import { useFlows } from '../../state/flows';
 import { useTenant } from '../../state/sign-in/use-tenant';
 import { useClusterKey } from '../../state/use-page-search';
+import { useChosenRange } from '../../state/use-time-range';
 import { formatBytesParts, formatCount, formatRateParts, unknownText } from '../../text/format';
 import { literal } from '../../text/literal';
 import { formatMoment } from '../../text/locale';
-import { paths } from '../../text/paths';
+import { paths, withRange } from '../../text/paths';
 import { EmptyState } from '../../ui/empty-state';
 import { KeyValues, StatRow } from '../../ui/key-values';
 import { Mark } from '../../ui/mark';
@@ -65,6 +66,7 @@ function Server({ server }: { readonly server: ServerModel }) {
   const { t } = useTranslation();
   const isTenant = useTenant() !== null;
   const cluster = useClusterKey();
+  const range = useChosenRange();
   const { ServerActions, CancelMute } = useFlows();
   const mute = useMutedServers().find((one) => one.server === server.name);
   const isResponding = server.presence.kind === 'answering';
@@ -90,7 +92,7 @@ function Server({ server }: { readonly server: ServerModel }) {
       }
       actions={
         <div className="flex flex-wrap items-center gap-2">
-          <ActivityLink href={paths.activityOf(cluster, { kind: 'server', server: server.name })} />
+          <ActivityLink href={withRange(paths.activityOf(cluster, { kind: 'server', server: server.name }), range)} />
           <FailureImpactLink href={paths.whatIf(cluster, [server.name])} />
           {ServerActions !== undefined && <ServerActions server={server} />}
         </div>
@@ -150,7 +152,7 @@ function Workings({ server }: { readonly server: ServerModel }) {
 }
 
 function History({ server }: { readonly server: ServerName }) {
-  return <TrendPanel {...useTrendCharts('server', server)} path={server} />;
+  return <TrendPanel {...useTrendCharts({ kind: 'server', server })} path={server} />;
 }
 
 /** Shows the age of a panel's values. */

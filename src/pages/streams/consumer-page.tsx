@@ -1,4 +1,5 @@
 import { useCluster } from '../../state/cluster/use-rows';
+import { useChosenRange } from '../../state/use-time-range';
 import { PeriodChip } from '../../widgets/poll-coverage';
 import { NoConsumers } from './consumers-panel';
 import { HoldUp } from './hold-up/hold-up';
@@ -15,7 +16,7 @@ import { useFlows } from '../../state/flows';
 import { useClusterKey } from '../../state/use-page-search';
 import { literal } from '../../text/literal';
 import { formatMoment, joinSentences } from '../../text/locale';
-import { paths } from '../../text/paths';
+import { paths, withRange } from '../../text/paths';
 import { Button } from '../../ui/button';
 import { EmptyState } from '../../ui/empty-state';
 import { Mark } from '../../ui/mark';
@@ -128,6 +129,7 @@ interface ConsumerProps {
 function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
+  const range = useChosenRange();
   const { ConsumerControls, ConsumerFetch } = useFlows();
   const answer = useAccountQuery(
     'consumerDetail',
@@ -147,7 +149,10 @@ function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
       lead={isGone ? <StreamLink consumer={consumer.key} /> : <Lead consumer={consumer} />}
       actions={
         <>
-          <ActivityLink isQuiet href={paths.activityOf(cluster, { kind: 'consumer', consumer: consumer.key })} />
+          <ActivityLink
+            isQuiet
+            href={withRange(paths.activityOf(cluster, { kind: 'consumer', consumer: consumer.key }), range)}
+          />
           {ConsumerControls !== undefined && !isGone && <ConsumerControls consumer={consumer} isPaused={isPaused} />}
         </>
       }
@@ -222,7 +227,7 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
 function History({ consumer: { key, stream, name } }: { readonly consumer: ConsumerModel }) {
   const place = streamPlace(stream);
   const path = [useAccountNames()(place.account), place.name, name].join('/');
-  return <TrendPanel {...useTrendCharts('consumer', key)} path={path} />;
+  return <TrendPanel {...useTrendCharts({ kind: 'consumer', consumer: key })} path={path} />;
 }
 
 /** A one-sentence summary of the consumer and its location. */

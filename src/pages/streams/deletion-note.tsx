@@ -19,7 +19,7 @@ export function DeletionNote({ thing, children }: DeletionNoteProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const now = useNow();
-  const deletion = deletionOf(useRows('activity').rows, thing);
+  const deletion = deletionOf(useRows('activity', { history: { part: thing } }).rows, thing);
   if (deletion === null) return children;
   return (
     <p data-testid="deletion" className="wrap-anywhere">

@@ -3,17 +3,16 @@ import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { useLagBoard, useLagHistory } from '../../state/cluster/use-lag';
 import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { useTimeRange } from '../../state/use-time-range';
 import { paths } from '../../text/paths';
 import { Button, ButtonLink } from '../../ui/button';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { historyNote } from '../../widgets/lag/board-text';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
-import { spans } from '../../widgets/lag/history-ranges';
 
 const search = v.object({
   lag: searchChoice(['', 'shown']),
-  span: searchChoice(spans),
   view: searchChoice(['', 'table']),
 });
 
@@ -48,7 +47,8 @@ function Shown({ stream }: { readonly stream: StreamModel }) {
   const board = useLagBoard();
   const servers = useServers();
   const now = useCluster()?.now ?? 0;
-  const [{ span, view }, set] = usePageSearch(search);
+  const [{ view }, set] = usePageSearch(search);
+  const { range, onRange } = useTimeRange('hour');
   return (
     <HistoryPanel
       title={t('lag:history.title')}
@@ -58,8 +58,8 @@ function Shown({ stream }: { readonly stream: StreamModel }) {
       servers={servers.rows.map(({ name }) => name)}
       since={board?.startedAt ?? null}
       now={now}
-      span={span}
-      onSpan={(next) => set({ span: next })}
+      range={range}
+      onRange={onRange}
       view={view}
       onView={(next) => set({ view: next })}
       note={board === null ? t('model:loading') : historyNote(t, board)}

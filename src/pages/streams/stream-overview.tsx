@@ -39,7 +39,7 @@ export function StreamOverview({ stream }: { readonly stream: StreamModel }) {
 }
 
 function History({ stream: { key, accountName, name } }: { readonly stream: StreamModel }) {
-  return <TrendPanel {...useTrendCharts('stream', key)} path={`${accountName}/${name}`} />;
+  return <TrendPanel {...useTrendCharts({ kind: 'stream', stream: key })} path={`${accountName}/${name}`} />;
 }
 
 function ReplicasSummary({ stream }: { readonly stream: StreamModel }) {

@@ -3,8 +3,9 @@ import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { useStream } from '../../state/cluster/use-streams';
 import { useFlows } from '../../state/flows';
 import { useClusterKey } from '../../state/use-page-search';
+import { useChosenRange } from '../../state/use-time-range';
 import { formatCount } from '../../text/format';
-import { paths, streamTabs, type StreamTab } from '../../text/paths';
+import { paths, streamTabs, withRange, type StreamTab } from '../../text/paths';
 import { TableHostContext, useTableHost } from '../../ui/data-table/table-context';
 import { LinkTabs } from '../../ui/link-tabs';
 import { useTranslation } from '../../ui/translate';
@@ -21,6 +22,7 @@ interface StreamTabsProps {
 export function StreamTabs({ stream: key, current, children }: StreamTabsProps) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
+  const range = useChosenRange();
   const stream = useStream(key);
   const hasContent = useFlows().StreamMessages !== undefined;
   const [host, slotRef] = useTableHost(true);
@@ -33,7 +35,10 @@ export function StreamTabs({ stream: key, current, children }: StreamTabsProps) 
       id,
       label: t(`streams:tabs.${id}`),
       meta: counts[id],
-      href: paths.streamTab(cluster, streamPlace(key), id),
+      href: withRange(
+        paths.streamTab(cluster, streamPlace(key), id),
+        id === 'overview' || id === 'replicas' ? range : null,
+      ),
     }));
   return (
     <>
@@ -41,7 +46,7 @@ export function StreamTabs({ stream: key, current, children }: StreamTabsProps) 
         <LinkTabs label={t('streams:stream')} current={current} tabs={tabs} />
         <div className="flex items-center border-b border-line pl-2">
           <div ref={slotRef} className="flex" />
-          <ActivityLink isQuiet href={paths.activityOf(cluster, { kind: 'stream', stream: key })} />
+          <ActivityLink isQuiet href={withRange(paths.activityOf(cluster, { kind: 'stream', stream: key }), range)} />
         </div>
       </div>
       <TableHostContext value={host}>{children}</TableHostContext>

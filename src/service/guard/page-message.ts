@@ -1,16 +1,39 @@
 import * as v from 'valibot';
-import { anyStream, shape, text, whole as id } from '../../contract/arguments/fields';
+import { anyStream, byKind, localTime, named, server, shape, text, whole as id } from '../../contract/arguments/fields';
 import { isDeclared, type TopicName } from '../../contract/contract';
+import { accountId, domainName, type ConsumerKey } from '../../domain/base/ids';
+import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
+import type { HistoryQuery } from '../../domain/cluster/model/history-query';
 import { trendKinds, trendRanges, type TrendQuery } from '../../domain/cluster/trends/trend';
 import type { Codec } from '../../engine/codec';
 import type { TopicFilter } from '../../engine/protocol';
+import type { Period } from '../../lib/period';
 import { hasAtMostValues } from './value-count';
+
+const period = shape<Period>({ from: localTime, to: localTime });
+
+const history = shape<HistoryQuery>({
+  part: v.exactOptional(
+    byKind<ClusterPart>({
+      server: { server },
+      meta: { domain: named(domainName) },
+      stream: { stream: anyStream },
+      consumer: { consumer: v.custom<ConsumerKey>((key) => v.is(text, key)) },
+    }),
+  ),
+  account: v.exactOptional(named(accountId)),
+  period: v.exactOptional(period),
+  event: v.exactOptional(text),
+});
 
 const filter = shape<TopicFilter>({
   stream: v.exactOptional(anyStream),
   consumer: v.exactOptional(text),
   run: v.exactOptional(text),
-  trend: v.exactOptional(shape<TrendQuery>({ kind: v.picklist(trendKinds), id: text, range: v.picklist(trendRanges) })),
+  trend: v.exactOptional(
+    shape<TrendQuery>({ kind: v.picklist(trendKinds), id: text, range: v.union([v.picklist(trendRanges), period]) }),
+  ),
+  history: v.exactOptional(history),
 });
 
 const topic = v.custom<TopicName>((name) => typeof name === 'string' && isDeclared(`watch:${name}`));

@@ -1,11 +1,16 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { localMs } from '../../domain/base/time';
+import { FindingLog } from '../../domain/cluster/diagnosis/finding-log';
 import { maxIncidents } from '../../domain/cluster/incidents/log';
+import { ActivityLog } from '../../engine/modules/activity/activity-log';
 import { listKind, tracesKind } from '../../engine/modules/expected/expected-kinds';
 import type { DocumentStore } from '../../engine/storage/document-store';
+import { archivePart, restoredArchive, savedArchive } from './archive-part';
 import { unlessMissing } from './files';
 import { HistoryFiles } from './history-files';
-import { activityPart, incidentsPart } from './history-parts';
+import { activityPart, alivePart } from './history-parts';
+import { findingsPart, incidentsPart, restoredIncidents, savedIncidents } from './incidents-part';
 import { replaceFile } from './replace-file';
 import { safeName } from './safe-name';
 import type { StateFolder } from './state-folder';
@@ -25,6 +30,7 @@ export async function adoptState(
   const history = new HistoryFiles(join(path, 'history'), warn);
   await mergeActivity(history, keys);
   await mergeIncidents(history, keys);
+  await mergeFindings(history, keys);
   await history.settled();
   await takeList(stores.documents, keys);
 }
@@ -41,20 +47,37 @@ async function mergeAudit(folder: string, { from, to }: Keys): Promise<void> {
 }
 
 async function mergeActivity(history: HistoryFiles, { from, to }: Keys): Promise<void> {
-  const [old, own] = [await history.read(from, activityPart), await history.read(to, activityPart)];
-  if (old === null) return;
-  const rows = distinct([...(own?.items ?? []), ...old.items]).sort((a, b) => b.at - a.at);
-  history.write(to, activityPart, null, rows);
+  const eventsOf = async (key: string) => {
+    const { shelves } = restoredArchive((await history.read(key, archivePart))?.items ?? []);
+    const recent = (await history.read(key, activityPart))?.items.toReversed() ?? [];
+    return [...[...shelves.values()].flatMap((shelf) => shelf.select(() => true, Infinity)), ...recent];
+  };
+  const log = new ActivityLog();
+  log.restore(distinct([...(await eventsOf(from)), ...(await eventsOf(to))]).sort((a, b) => a.at - b.at));
+  history.write(to, activityPart, null, [...log.rows.values()].reverse());
+  history.write(to, archivePart, null, savedArchive(log.archive));
 }
 
 async function mergeIncidents(history: HistoryFiles, { from, to }: Keys): Promise<void> {
   const [old, own] = [await history.read(from, incidentsPart), await history.read(to, incidentsPart)];
   if (old === null) return;
-  const ended = distinct([...old.head.ended, ...(own?.head.ended ?? [])])
+  const ended = distinct([...restoredIncidents(old.head), ...(own ? restoredIncidents(own.head) : [])])
     .sort((a, b) => a.begin.at - b.begin.at)
     .slice(-maxIncidents)
     .map((incident, index) => ({ ...incident, id: index + 1 }));
-  history.write(to, incidentsPart, { blindSince: null, open: null, ...own?.head, ended }, own?.items);
+  history.write(
+    to,
+    incidentsPart,
+    { blindSince: null, open: null, ...own?.head, ...savedIncidents(ended) },
+    own?.items,
+  );
+}
+
+async function mergeFindings(history: HistoryFiles, { from, to }: Keys): Promise<void> {
+  const [old, own] = [await history.read(from, findingsPart), await history.read(to, findingsPart)];
+  const log = new FindingLog();
+  log.restore(old?.items.toReversed() ?? [], (await history.read(from, alivePart))?.head ?? localMs(0));
+  if (old) history.write(to, findingsPart, null, distinct([...(own?.items ?? []), ...log.spells.toReversed()]));
 }
 
 /** A list that it replaces goes under the other key, so that adopting again brings it back. */
@@ -68,7 +91,7 @@ async function takeList(documents: DocumentStore, { from, to }: Keys): Promise<v
   }
 }
 
-/** Each run numbers its rows anew. */
-function distinct<Row extends { readonly id: unknown }>(rows: readonly Row[]): Row[] {
+/** The same row may have had several ids. */
+function distinct<Row extends object>(rows: readonly Row[]): Row[] {
   return [...new Map(rows.map((row) => [JSON.stringify({ ...row, id: null }), row])).values()];
 }

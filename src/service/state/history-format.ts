@@ -72,10 +72,27 @@ export const saved = {
   domain: v.pipe(v.string(), v.transform(domainName)),
   stream: v.pipe(v.string(), v.transform(toStreamKey)),
   consumer: v.pipe(v.string(), v.transform(toConsumerKey)),
+  /** Checked in one pass, because there may be millions. */
+  numbers: v.custom<readonly number[]>((input) => Array.isArray(input) && input.every(Number.isFinite)),
+  list: <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly()),
+  kind: <const Kind extends string, Entries extends v.ObjectEntries>(name: Kind, entries: Entries) =>
+    v.object({ kind: v.literal(name), ...entries }),
   /** One of a long list of codes that only select a message. */
   code: <Code extends string>() =>
     v.custom<Code>((input) => typeof input === 'string' && /^[A-Za-z]{1,40}$/.test(input)),
 };
+
+/** Numbers the values that a file would otherwise repeat. */
+export class Dictionary<Value> {
+  readonly values: Value[] = [];
+  readonly #indexes = new Map<Value, number>();
+
+  indexOf(value: Value): number {
+    const index = this.#indexes.get(value) ?? this.values.push(value) - 1;
+    this.#indexes.set(value, index);
+    return index;
+  }
+}
 
 function toStreamKey(text: string) {
   const [domain = '', account = '', name = ''] = text.split('\n');

@@ -5,23 +5,17 @@ import { saveLag } from '../../domain/cluster/lag/saved';
 import { isBulk } from '../../domain/runs/run';
 import type { SessionHistory } from '../../engine/modules/history/module';
 import type { HistoryKeeper } from '../../engine/storage/history-store';
+import { archivePart, savedArchive } from './archive-part';
 import type { HistoryFiles } from './history-files';
 import type { HistoryPart } from './history-format';
-import {
-  activityPart,
-  alivePart,
-  evacuationPart,
-  failedMessagesPart,
-  incidentsPart,
-  lagPart,
-  leadersPart,
-} from './history-parts';
+import { activityPart, alivePart, evacuationPart, failedMessagesPart, lagPart, leadersPart } from './history-parts';
 import { readHistory, restoreHistory, type EarlierHistory } from './history-restore';
+import { findingsPart, incidentsPart, savedIncidents } from './incidents-part';
 import { runsPart, savedRuns } from './runs-part';
-import { savedTrends, trendsPart } from './trends-part';
+import { savedTrends, trendsPart, weeksPart } from './trends-part';
 
 /** The least time between two saves of a part (ms). */
-export const saveIntervals = { events: 2000, alive: 10_000, trends: 60_000, lag: 180_000 } as const;
+export const saveIntervals = { events: 2000, alive: 10_000, trends: 60_000, lag: 180_000, weeks: 1_800_000 } as const;
 
 /** Restores one cluster's history into a session, then saves each part when it has changed. */
 export class FileHistoryKeeper implements HistoryKeeper {
@@ -50,7 +44,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
   }
 
   flush(now: LocalMs): void {
-    this.#save(now, { events: 0, alive: 0, trends: 0, lag: 0 });
+    this.#save(now, { events: 0, alive: 0, trends: 0, lag: 0, weeks: 0 });
   }
 
   #save(now: LocalMs, intervals: Readonly<Record<keyof typeof saveIntervals, DurationMs>>): void {
@@ -88,6 +82,10 @@ export class FileHistoryKeeper implements HistoryKeeper {
     if (hasNews) this.#saveIncidents(log, blindSince);
     if (isDue(activityPart, intervals.events, activity.rows))
       this.#write(activityPart, null, [...activity.rows.values()].reverse());
+    const { archive } = activity.log;
+    if (isDue(archivePart, intervals.trends, archive.version)) this.#write(archivePart, null, savedArchive(archive));
+    const { spells } = history.findings;
+    if (isDue(findingsPart, intervals.alive, spells)) this.#write(findingsPart, null, spells.toReversed());
     if (isDue(failedMessagesPart, intervals.events, failedMessages.all))
       this.#write(failedMessagesPart, null, failedMessages.all.toReversed());
     if (isDue(leadersPart, intervals.events, leaderships.rows)) {
@@ -102,6 +100,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
     if (isDue(alivePart, hasNews ? 0 : intervals.alive, now)) this.#write(alivePart, now);
     const trends = history.trends.history;
     if (isDue(trendsPart, intervals.trends, trends.version)) this.#write(trendsPart, null, savedTrends(trends));
+    if (isDue(weeksPart, intervals.weeks, trends.version)) this.#write(weeksPart, null, savedTrends(trends, ['weeks']));
     const lag = isDue(lagPart, intervals.lag, now) ? saveLag(history.lag.history, now) : null;
     if (lag) {
       const { entries, ...head } = lag;
@@ -120,13 +119,17 @@ export class FileHistoryKeeper implements HistoryKeeper {
 
   #saveIncidents({ ended, open }: IncidentLog, blindSince: LocalMs | null): void {
     if (open?.suspectedAt !== null) {
-      this.#write(incidentsPart, { blindSince, ended, open: null });
+      this.#write(incidentsPart, { blindSince, ...savedIncidents(ended), open: null });
       return;
     }
     const { begin, unseenSince, hasGap, impact } = open;
     const { servers, metas, streams } = impact;
     const worstFirst = [...streams.values()].sort((a, b) => Number(b.wasUnavailable) - Number(a.wasUnavailable));
-    this.#write(incidentsPart, { blindSince, ended, open: { begin, unseenSince, hasGap, servers, metas } }, worstFirst);
+    this.#write(
+      incidentsPart,
+      { blindSince, ...savedIncidents(ended), open: { begin, unseenSince, hasGap, servers, metas } },
+      worstFirst,
+    );
   }
 
   #write<Head, Item>(part: HistoryPart<Head, Item>, head: NoInfer<Head>, items?: Iterable<NoInfer<Item>>): void {

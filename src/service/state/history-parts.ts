@@ -7,21 +7,24 @@ import type { RefusalReason } from '../../domain/actions/commands/refusal';
 import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import { accountId, peerId, type StreamKey } from '../../domain/base/ids';
 import { serverMs, type LocalMs } from '../../domain/base/time';
-import { metaLosses } from '../../domain/cluster/incidents/incident';
 import type { EventChannel } from '../../domain/replies/client-event';
 import type { ConnectionState } from '../../domain/replies/observation';
 import { mebibyte, saved, type HistoryPart } from './history-format';
 
-const { time, count, server, domain, stream, consumer, code } = saved;
+const { time, count, server, domain, stream, consumer, code, list, kind, numbers } = saved;
 const text = v.nullable(v.string());
-const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
-const kind = <const Kind extends string, Entries extends v.ObjectEntries>(name: Kind, entries: Entries) =>
-  v.object({ kind: v.literal(name), ...entries });
 
 /** When Conclave was last known to be running. */
 export const alivePart: HistoryPart<LocalMs, never> = { name: 'alive', maxBytes: 1024, head: time, item: v.never() };
 
 const digits = v.pipe(v.string(), v.regex(/^\d{1,20}$/));
+
+export const savedPart = v.variant('kind', [
+  kind('server', { server }),
+  kind('meta', { domain }),
+  kind('stream', { stream }),
+  kind('consumer', { consumer }),
+]);
 
 const row = {
   id: v.string(),
@@ -31,14 +34,7 @@ const row = {
   subject: v.string(),
   from: text,
   to: text,
-  place: v.nullable(
-    v.variant('kind', [
-      kind('server', { server }),
-      kind('meta', { domain }),
-      kind('stream', { stream }),
-      kind('consumer', { consumer }),
-    ]),
-  ),
+  place: v.nullable(savedPart),
   account: v.exactOptional(v.pipe(v.string(), v.transform(accountId))),
   client: v.exactOptional(
     v.object({ account: text, name: text, user: text, isUserWithheld: v.boolean(), address: text, language: text }),
@@ -103,41 +99,6 @@ export const leadersPart = {
   }),
 };
 
-const incidentTime = v.variant('kind', [
-  kind('seen', { at: time }),
-  kind('unseen', { from: v.nullable(time), at: time }),
-]);
-const affectedStream = { key: stream, accountName: v.string() };
-const affectedStreams = v.object({ count, named: list(v.object(affectedStream)) });
-const incident = {
-  begin: incidentTime,
-  unseenSince: v.nullable(time),
-  hasGap: v.boolean(),
-  servers: list(v.object({ name: server, announced: v.boolean() })),
-  metas: list(v.object({ domain, loss: v.picklist(metaLosses) })),
-};
-
-export const incidentsPart = {
-  name: 'incidents',
-  maxBytes: 4 * mebibyte,
-  head: v.object({
-    /** Since when Conclave was running but not watching. */
-    blindSince: v.nullable(time),
-    open: v.nullable(v.object(incident)),
-    ended: list(
-      v.object({
-        ...incident,
-        id: count,
-        end: v.nullable(incidentTime),
-        unavailable: affectedStreams,
-        degraded: affectedStreams,
-      }),
-    ),
-  }),
-  /** The streams of the open incident. */
-  item: v.object({ ...affectedStream, wasUnavailable: v.boolean() }),
-};
-
 const failure = v.variant('kind', [
   kind('notVerified', { reason: code<NotVerifiedReason>() }),
   kind('failed', { code: v.nullable(v.number()), description: v.string() }),
@@ -176,9 +137,6 @@ export const evacuationPart: HistoryPart<Omit<EvacuationRun, 'streams' | 'sent'>
   item: stream,
 };
 
-/** Checked in one pass, because there may be millions. */
-const points = v.custom<readonly number[]>((input) => Array.isArray(input) && input.every(Number.isFinite));
-
 export const lagPart = {
   name: 'lag',
   maxBytes: 15 * mebibyte,
@@ -187,5 +145,8 @@ export const lagPart = {
     until: time,
     blind: list(v.object({ from: v.number(), to: v.nullable(v.number()) })),
   }),
-  item: v.union([v.object({ stream, server, points }), v.object({ stream, servers: list(server), since: time })]),
+  item: v.union([
+    v.object({ stream, server, points: numbers }),
+    v.object({ stream, servers: list(server), since: time }),
+  ]),
 };

@@ -4,34 +4,32 @@ import { resumeIncidents } from '../../domain/cluster/incidents/resume';
 import { restoreLag } from '../../domain/cluster/lag/saved';
 import { evidenceBefore } from '../../domain/cluster/meta/leader-evidence';
 import type { SessionHistory } from '../../engine/modules/history/module';
+import { archivePart, restoredArchive } from './archive-part';
 import type { HistoryFiles } from './history-files';
-import {
-  activityPart,
-  alivePart,
-  evacuationPart,
-  failedMessagesPart,
-  incidentsPart,
-  lagPart,
-  leadersPart,
-} from './history-parts';
+import { activityPart, alivePart, evacuationPart, failedMessagesPart, lagPart, leadersPart } from './history-parts';
+import { findingsPart, incidentsPart, restoredIncidents } from './incidents-part';
 import { restoreRuns, runsPart } from './runs-part';
-import { restoreTrends, trendsPart } from './trends-part';
+import { restoreTrends, trendsPart, weeksPart } from './trends-part';
 
 export type EarlierHistory = Awaited<ReturnType<typeof readHistory>>;
 
 export async function readHistory(files: HistoryFiles, cluster: string) {
-  const [alive, activity, failed, leaders, incidents, evacuation, lag, trends, runs] = await Promise.all([
-    files.read(cluster, alivePart),
-    files.read(cluster, activityPart),
-    files.read(cluster, failedMessagesPart),
-    files.read(cluster, leadersPart),
-    files.read(cluster, incidentsPart),
-    files.read(cluster, evacuationPart),
-    files.read(cluster, lagPart),
-    files.read(cluster, trendsPart),
-    files.read(cluster, runsPart),
-  ]);
-  return { alive, activity, failed, leaders, incidents, evacuation, lag, trends, runs };
+  const [alive, activity, failed, leaders, incidents, evacuation, lag, trends, runs, archive, findings, weeks] =
+    await Promise.all([
+      files.read(cluster, alivePart),
+      files.read(cluster, activityPart),
+      files.read(cluster, failedMessagesPart),
+      files.read(cluster, leadersPart),
+      files.read(cluster, incidentsPart),
+      files.read(cluster, evacuationPart),
+      files.read(cluster, lagPart),
+      files.read(cluster, trendsPart),
+      files.read(cluster, runsPart),
+      files.read(cluster, archivePart),
+      files.read(cluster, findingsPart),
+      files.read(cluster, weeksPart),
+    ]);
+  return { alive, activity, failed, leaders, incidents, evacuation, lag, trends, runs, archive, findings, weeks };
 }
 
 /** Puts an earlier run's history before what the session has seen, with the time between the two as a gap. */
@@ -41,7 +39,11 @@ export function restoreHistory(session: SessionHistory, earlier: EarlierHistory,
   // The gap cannot begin after this run did, even if the clock went back.
   const stoppedAt = localMs(Math.min(lastAlive ?? since, since));
 
-  session.activity.log.restore(earlier.activity?.items.toReversed() ?? []);
+  session.activity.log.restore(
+    earlier.activity?.items.toReversed() ?? [],
+    restoredArchive(earlier.archive?.items ?? []),
+  );
+  session.findings.restore(earlier.findings?.items.toReversed() ?? [], stoppedAt);
   session.failedMessages.restore(earlier.failed?.items.toReversed() ?? []);
   if (lastAlive !== null) session.activity.notRunning(stoppedAt, since);
 
@@ -60,7 +62,7 @@ export function restoreHistory(session: SessionHistory, earlier: EarlierHistory,
       impact: { servers: head.open.servers, metas: head.open.metas, streams },
     };
     const watchedAt = localMs(Math.min(head.blindSince ?? stoppedAt, stoppedAt));
-    incidents.log = resumeIncidents({ ended: head.ended, open, watchedAt }, incidents.log);
+    incidents.log = resumeIncidents({ ended: restoredIncidents(head), open, watchedAt }, incidents.log);
   }
 
   if (earlier.evacuation?.head && evacuation.run === null) {
@@ -71,7 +73,7 @@ export function restoreHistory(session: SessionHistory, earlier: EarlierHistory,
   }
 
   restoreRuns(session, earlier.runs?.items ?? []);
-  if (earlier.trends) restoreTrends(trends.history, earlier.trends.items, now);
+  restoreTrends(trends.history, [...(earlier.weeks?.items ?? []), ...(earlier.trends?.items ?? [])], now);
   if (earlier.lag) restoreLag(lag.history, { ...earlier.lag.head, entries: earlier.lag.items }, since, now);
 }
 

@@ -13,9 +13,10 @@ import {
   streamName,
 } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
+import { FindingLog } from '../../domain/cluster/diagnosis/finding-log';
 import { Activity } from '../../engine/modules/activity/activity';
 import { FailedMessages } from '../../engine/modules/activity/failed-messages';
-import { IncidentRecordsModule } from '../../engine/modules/incident-records/module';
+import { IncidentRecords } from '../../engine/modules/incident-records/module';
 import { LagModule } from '../../engine/modules/lag/module';
 import { LeadershipsModule } from '../../engine/modules/leaderships/module';
 import { RunsModule } from '../../engine/modules/runs/module';
@@ -45,7 +46,8 @@ function service(folder: string, start: number, cluster = 'prod') {
     activity: new Activity(),
     failedMessages: new FailedMessages(),
     leaderships: new LeadershipsModule(),
-    incidents: new IncidentRecordsModule(),
+    incidents: new IncidentRecords(),
+    findings: new FindingLog(),
     lag: new LagModule(),
     trends: new Modules([], {} as ModuleContext).get(TrendsModule),
     runs: new RunsModule({ onChange: () => undefined }),

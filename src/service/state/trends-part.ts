@@ -3,7 +3,14 @@ import * as v from 'valibot';
 import type { LocalMs } from '../../domain/base/time';
 import { maxTrendBytes, type TrendHistory } from '../../domain/cluster/trends/history';
 import type { Frame } from '../../domain/cluster/trends/table';
-import { trendKinds, trendMetrics, trendRanges } from '../../domain/cluster/trends/trend';
+import {
+  sampledRanges,
+  trendKinds,
+  trendMetrics,
+  trendRanges,
+  type TrendRange,
+} from '../../domain/cluster/trends/trend';
+import { catchUpWeeks } from '../../domain/cluster/trends/weeks';
 import { mebibyte, saved } from './history-format';
 
 const { count } = saved;
@@ -28,10 +35,15 @@ type SavedTable = v.InferOutput<typeof savedTable>;
 
 export const trendsPart = { name: 'trends', maxBytes: 24 * mebibyte, head: v.null(), item: savedTable };
 
+export const weeksPart = { ...trendsPart, name: 'weeks', maxBytes: 36 * mebibyte };
+
 /** The largest tables come last, where the file may be cut. */
-export function* savedTrends({ tables }: TrendHistory): Generator<SavedTable> {
+export function* savedTrends(
+  { tables }: TrendHistory,
+  ranges: readonly TrendRange[] = sampledRanges,
+): Generator<SavedTable> {
   for (const kind of trendKinds)
-    for (const range of trendRanges.toReversed()) {
+    for (const range of ranges.toReversed()) {
       const { ids, frames } = tables[kind][range].saved;
       yield {
         kind,
@@ -53,6 +65,7 @@ export function restoreTrends({ tables }: TrendHistory, items: readonly SavedTab
     const filled = frames.map(({ size, ...frame }) => ({ ...frame, values: floats.subarray(end, (end += size)) }));
     tables[kind][range].restore({ ids, frames: filled }, now);
   }
+  for (const kind of trendKinds) catchUpWeeks(kind, tables[kind]);
 }
 
 /** In pieces that join to one stream, because a copy of all values would double their memory. */

@@ -1,7 +1,11 @@
 import { useMemo } from 'react';
 import type { LocalMs } from '../../domain/base/time';
-import { toStaleIncident, type IncidentRecord } from '../../domain/cluster/incidents/incident';
+import type { PastIncident } from '../../domain/cluster/diagnosis/finding-record';
+import { findingWithoutAccount } from '../../domain/cluster/diagnosis/without-account';
+import { toStaleIncident } from '../../domain/cluster/incidents/incident';
 import { toStaleLeaderHistory, type LeaderHistory } from '../../domain/cluster/meta/leader-history';
+import type { TopicFilter } from '../../engine/protocol';
+import { useOnlyAccount } from '../account/use-only-account';
 import type { TopicListing } from '../engine/row-store';
 import { useStaleness } from '../engine/use-engine-state';
 import { useRows, useSelected } from '../engine/use-topic';
@@ -24,7 +28,13 @@ export function useLeaderships(): TopicListing<LeaderHistory> {
   return useUnseenIfEngineLost(useRows('leaderships'), toStaleLeaderHistory);
 }
 
-/** The latest incidents, unordered. */
-export function useIncidentRecords(): TopicListing<IncidentRecord> {
-  return useUnseenIfEngineLost(useRows('incidentRecords'), toStaleIncident);
+/** Outages and all other incidents, unordered. */
+export function useIncidentHistory(filter: TopicFilter): TopicListing<PastIncident> {
+  const outages = useUnseenIfEngineLost(useRows('incidentRecords', filter), toStaleIncident);
+  const findings = useUnseenIfEngineLost(useRows('findingRecords', filter), toStaleIncident);
+  const account = useOnlyAccount();
+  return useMemo(() => {
+    const named = findings.rows.map((row) => (account === null ? row : findingWithoutAccount(row, account)));
+    return { rows: [...outages.rows, ...named], loaded: outages.loaded && findings.loaded };
+  }, [outages, findings, account]);
 }

@@ -1,37 +1,59 @@
-import { useCallback, useState } from 'react';
-import * as v from 'valibot';
+import { useCallback, useMemo, useState } from 'react';
+import type { AccountId } from '../../domain/base/ids';
+import { subjectKey } from '../../domain/cluster/diagnosis/subjects';
 import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
-import type { TrendKind, TrendRange } from '../../domain/cluster/trends/trend';
-import { paths } from '../../text/paths';
+import type { HistoryQuery } from '../../domain/cluster/model/history-query';
+import { paths, withRange } from '../../text/paths';
 import { useRows } from '../engine/use-topic';
-import { searchChoice, useClusterKey, usePageSearch } from '../use-page-search';
-import { useIncidentRecords } from './use-periods';
+import { useClusterKey } from '../use-page-search';
+import { useChosenRange, useTimeRange } from '../use-time-range';
+import { useIncidentHistory } from './use-periods';
 import { useTrend } from './use-trends';
 
-/** The range of an address without one. */
-export const defaultRange = 'hour';
-
-const search = v.object({ range: searchChoice([defaultRange, 'minutes', 'day']) });
+/** Whose charts are shown. */
+export type ChartSubject =
+  | Exclude<ClusterPart, { readonly kind: 'meta' }>
+  | { readonly kind: 'account'; readonly account: AccountId }
+  | { readonly kind: 'cluster' };
 
 /** Everything that the charts of one subject show. The range is part of the address. */
-export function useTrendCharts(kind: TrendKind, id: string) {
+export function useTrendCharts(subject: ChartSubject) {
   const cluster = useClusterKey();
-  const [{ range }, set] = usePageSearch(search);
+  const [kind, id] = [subject.kind, subjectKey({ ...subject, name: '' })];
+  const { range, onRange, presets } = useTimeRange('hour');
   const loaded = useTrend(kind, id, range);
   // While another range is on its way, the charts stay.
   const [last, setLast] = useState({ id, trend: loaded });
   if (loaded !== null && loaded !== last.trend) setLast({ id, trend: loaded });
-  const hrefOf = useCallback(
-    (place: ClusterPart | null) => (place === null ? paths.activity(cluster) : paths.subject(cluster, place)),
-    [cluster],
-  );
+
+  const own = queryOf(subject);
+  const period = typeof range === 'string' ? null : { period: range };
+  const general = useRows('activity', period ? { history: period } : {}).rows;
+  const ownEvents = useRows('activity', own && { history: { ...own, ...period } }).rows;
+  const chosen = useChosenRange();
+  const activityPath = own?.part
+    ? paths.activityOf(cluster, own.part)
+    : paths.activity(cluster, { account: own?.account });
   return {
     kind,
     trend: loaded ?? (last.id === id ? last.trend : null),
     range,
-    onRange: (next: TrendRange) => set({ range: next }),
-    activity: useRows('activity').rows,
-    incidents: useIncidentRecords().rows,
-    hrefOf,
+    onRange,
+    presets,
+    activity: useMemo(
+      () => [...new Map([...general, ...ownEvents].map((row) => [row.id, row])).values()],
+      [general, ownEvents],
+    ),
+    incidents: useIncidentHistory((own ?? period) ? { history: { ...own, ...period } } : {}).rows,
+    activityPath,
+    hrefOf: useCallback(
+      (place: ClusterPart | null) => withRange(place === null ? activityPath : paths.subject(cluster, place), chosen),
+      [cluster, activityPath, chosen],
+    ),
   };
+}
+
+function queryOf(subject: ChartSubject): HistoryQuery | null {
+  if (subject.kind === 'cluster') return null;
+  return subject.kind === 'account' ? { account: subject.account } : { part: subject };
 }

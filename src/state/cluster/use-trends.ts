@@ -5,21 +5,21 @@ import {
   toStaleRowTrend,
   toStaleTrend,
   type RowTrend,
+  type TimeRange,
   type Trend,
   type TrendKind,
-  type TrendRange,
 } from '../../domain/cluster/trends/trend';
 import type { TopicListing } from '../engine/row-store';
 import { useRow, useRows, useStaleRows } from '../engine/use-topic';
 import { useLateMarks } from './use-late-marks';
 
 /** The history of one subject. `null`: nothing has been recorded yet. */
-export function useTrend(kind: TrendKind, id: string, range: TrendRange): Trend | null {
+export function useTrend(kind: TrendKind, id: string, range: TimeRange): Trend | null {
   return useRow('trend', { trend: { kind, id, range } }, toStaleTrend);
 }
 
 /** The trends of all rows of a kind, by id. With `null`, nothing is watched. */
-export function useRowTrends(kind: TrendKind | null, range: TrendRange = 'minutes'): ReadonlyMap<string, RowTrend> {
+export function useRowTrends(kind: TrendKind | null, range: TimeRange = 'minutes'): ReadonlyMap<string, RowTrend> {
   const listing = useRows('rowTrends', kind && { trend: { kind, id: '', range } });
   const { rows } = useStaleRows(listing, toStaleRowTrend);
   return useMemo(() => new Map(rows.map((row) => [row.id, row])), [rows]);

@@ -53,7 +53,9 @@ export interface FindingHeadline {
   readonly text: string;
 }
 
-export function findingHeadline(t: Translate, finding: Finding): FindingHeadline {
+type Described = Pick<Finding, 'code' | 'subjects' | 'count' | 'values'>;
+
+export function findingHeadline(t: Translate, finding: Described): FindingHeadline {
   const title = textOf(t, finding, 'title');
   const [{ kind, name }] = finding.subjects;
   const isOfOne = finding.count === 1 && kind !== 'meta' && kind !== 'cluster' && finding.code !== 'duplicateName';
@@ -79,7 +81,7 @@ export function guideSteps(t: Translate, finding: Finding): readonly GuideStep[]
     .flatMap((text, index) => (guide[index] === null ? [] : { text, aids: guide[index] ?? [] }));
 }
 
-function textOf(t: Translate, finding: Finding, part: keyof FindingText, noun?: string): string {
+function textOf(t: Translate, finding: Described, part: keyof FindingText, noun?: string): string {
   const { count } = finding;
   const subject = noun ?? subjectText(t, finding);
   const theAccount = noun ?? t('incidents:theAccount', { subject });
@@ -106,7 +108,7 @@ function isIn<Code extends FindingCode>(codes: readonly Code[], code: FindingCod
   return codes.some((one) => one === code);
 }
 
-export function subjectText(t: Translate, { subjects: [{ kind, name }], count }: Finding): string {
+export function subjectText(t: Translate, { subjects: [{ kind, name }], count }: Described): string {
   return count === 1 ? fullName(name) : t(`incidents:several.${kind}`, { count });
 }
 

@@ -64,12 +64,6 @@ export interface Marker {
   readonly rank: number;
 }
 
-/** A stretch of time, in ms since 1970. */
-export interface Period {
-  readonly from: number;
-  readonly to: number;
-}
-
 /** From 0 at the axis' start to 1 at its end. */
 export function shareOf({ from, to }: TimeAxis, at: number): number {
   return Math.min(Math.max((at - from) / (to - from), 0), 1);

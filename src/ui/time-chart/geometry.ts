@@ -1,4 +1,6 @@
-import { shareOf, type Period, type Points, type TimeAxis } from './chart';
+import type { Period } from '../../lib/period';
+import { formatClock, formatDay, formatMinute, fromWallTime, toWallTime } from '../../text/locale';
+import { shareOf, type Points, type TimeAxis } from './chart';
 
 /** Paths are drawn in a square of this size, which is then stretched to fit. */
 export const drawingSize = 1000;
@@ -76,16 +78,30 @@ export function scaleOf(peak: number, base: number, lines: number): { top: numbe
 
 const second = 1000;
 const minute = 60 * second;
+const day = 1440 * minute;
 const tickSteps = [
   ...[10, 15, 30].map((seconds) => seconds * second),
-  ...[1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720].map((minutes) => minutes * minute),
+  ...[1, 2, 5, 10, 15, 30, 60, 120, 180, 360, 720, 1440, 2880, 10_080].map((minutes) => minutes * minute),
 ];
 
-/** At most `room` round local times. `hasSeconds`: they are less than a minute apart. */
+/** At most `room` round times. `hasSeconds`: they are less than a minute apart. */
 export function timeTicks({ from, to }: Period, room: number): { times: readonly number[]; hasSeconds: boolean } {
-  const step = tickSteps.find((length) => (to - from) / length <= room) ?? 720 * minute;
-  const offset = new Date(from).getTimezoneOffset() * minute;
-  const first = Math.ceil((from - offset) / step) * step + offset;
+  const step = tickSteps.find((length) => (to - from) / length <= room) ?? Math.ceil((to - from) / room / day) * day;
+  const wall = Math.ceil(toWallTime(from) / step) * step;
+  const first = from + wall - toWallTime(from);
   const count = Math.max(0, Math.floor((to - first) / step) + 1);
-  return { times: Array.from({ length: count }, (_, index) => first + index * step), hasSeconds: step < minute };
+  // Longer steps stay round across a change to summer time.
+  const timeOf = (index: number) => (step > 60 * minute ? fromWallTime(wall + index * step) : first + index * step);
+  return { times: Array.from({ length: count }, (_, index) => timeOf(index)), hasSeconds: step < minute };
+}
+
+/** Midnight is labelled with its date. */
+export function tickText(at: number, hasSeconds: boolean): string {
+  if (hasSeconds) return formatClock(at);
+  return toWallTime(at) % day === 0 ? formatDay(at).slice(5) : formatMinute(at);
+}
+
+/** With its date, if the axis is longer than a day. */
+export function formatOnAxis({ from, to }: Period, at: number): string {
+  return to - from > day ? `${formatDay(at).slice(5)} ${formatMinute(at)}` : formatClock(at);
 }

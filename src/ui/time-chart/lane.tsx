@@ -1,7 +1,8 @@
 import { clsx } from 'clsx';
 import { memo, useMemo } from 'react';
+import type { Period } from '../../lib/period';
 import { Area, Drawing } from './area';
-import { percent, shadeClass, shareOf, type Lane, type Layer, type Period, type Points, type TimeAxis } from './chart';
+import { percent, shadeClass, shareOf, type Lane, type Layer, type Points, type TimeAxis } from './chart';
 import { highest, scaleOf, stacked, unknownPeriods } from './geometry';
 import type { MarkerGroup } from './marker-groups';
 import { MarkerLines } from './markers';

@@ -1,7 +1,8 @@
 import { clsx } from 'clsx';
-import { formatClock, formatNumber } from '../../text/locale';
+import { formatNumber } from '../../text/locale';
 import { Mark } from '../mark';
 import { percent, shareOf, type Marker, type TimeAxis } from './chart';
+import { formatOnAxis } from './geometry';
 import type { MarkerGroup } from './marker-groups';
 
 interface MarkersProps {
@@ -18,7 +19,7 @@ function inkOf({ tone }: Marker): string {
 /** The icons and names of what happened, as links. */
 export function MarkerLinks({ axis, groups }: MarkersProps) {
   return groups.map(({ lead, all, side }) => {
-    const lines = all.slice(0, maxListed).map(({ at, label }) => `${formatClock(at)} ${label}`);
+    const lines = all.slice(0, maxListed).map(({ at, label }) => `${formatOnAxis(axis, at)} ${label}`);
     const share = shareOf(axis, lead.at);
     const more = all.length > 1 ? `+${formatNumber(all.length - 1)}` : '';
     return (

@@ -1,12 +1,14 @@
 import { clsx } from 'clsx';
 import { useMemo, useRef, useState, type KeyboardEvent, type PointerEvent } from 'react';
-import { formatClock, formatMinute, joinFacts, withLabel } from '../../text/locale';
+import type { Period } from '../../lib/period';
+import { joinFacts, withLabel } from '../../text/locale';
 import { useWidth } from '../use-width';
-import { percent, shareOf, type Lane, type Marker, type Period, type TimeAxis } from './chart';
-import { timeTicks } from './geometry';
+import { percent, shareOf, type Lane, type Marker, type TimeAxis } from './chart';
+import { formatOnAxis, tickText, timeTicks } from './geometry';
 import { LaneRow, readingsOf, rowClass } from './lane';
 import { groupMarkers } from './marker-groups';
 import { MarkerLinks } from './markers';
+import { useDrag } from './use-drag';
 
 export interface TimeChartProps {
   /** The accessible name of the time axis, along which the arrow keys move the cross-hair. */
@@ -16,15 +18,18 @@ export interface TimeChartProps {
   readonly markers: readonly Marker[];
   /** Shaded in all lanes. */
   readonly bands: readonly Period[];
+  /** A period was dragged. */
+  readonly onPeriod: (period: Period) => void;
 }
 
 /** In px. */
 const tickRoom = 110;
 
 /** Charts on one time axis, with shared markers and a shared cross-hair. Must be inside a `@container`. */
-export function TimeChart({ label, axis, lanes, markers, bands }: TimeChartProps) {
+export function TimeChart({ label, axis, lanes, markers, bands, onPeriod }: TimeChartProps) {
   const track = useRef<HTMLDivElement>(null);
   const width = useWidth(track);
+  const drag = useDrag(axis, () => track.current?.getBoundingClientRect(), onPeriod);
   const groups = useMemo(() => groupMarkers(markers, axis, width), [markers, axis, width]);
   // A time, not an index, so that it stays with its point while the chart moves on.
   const [pointed, setPointed] = useState<number | null>(null);
@@ -47,7 +52,8 @@ export function TimeChart({ label, axis, lanes, markers, bands }: TimeChartProps
 
   return (
     <div
-      className="touch-pan-y"
+      className="relative touch-pan-y select-none"
+      {...drag.handlers}
       onPointerMove={point}
       onPointerDown={point}
       // A finger leaves as soon as it is lifted, which is when the values can be read.
@@ -61,6 +67,7 @@ export function TimeChart({ label, axis, lanes, markers, bands }: TimeChartProps
       {lanes.map((lane) => (
         <LaneRow key={lane.id} lane={lane} axis={axis} markers={groups} bands={bands} cursor={cursor} />
       ))}
+      {drag.selection}
       <div className={rowClass}>
         <div
           ref={track}
@@ -72,7 +79,7 @@ export function TimeChart({ label, axis, lanes, markers, bands }: TimeChartProps
           aria-valuemax={indexAt(axis.to)}
           aria-valuenow={read}
           aria-valuetext={joinFacts([
-            formatClock(timeOf(read)),
+            formatOnAxis(axis, timeOf(read)),
             ...lanes.map((lane) => withLabel(lane.title, readingsOf(lane, read).join(', '))),
           ])}
           onKeyDown={move}
@@ -107,19 +114,19 @@ function TimeLabels({ axis, width, cursor }: { axis: TimeAxis; width: number; cu
         .map((at) => (
           <span
             key={at}
-            className="absolute top-1.25 -translate-x-1/2 text-text-3"
+            className="absolute top-1.25 -translate-x-1/2 whitespace-nowrap text-text-3"
             style={{ left: percent(shareOf(axis, at)) }}
           >
-            {hasSeconds ? formatClock(at) : formatMinute(at)}
+            {tickText(at, hasSeconds)}
           </span>
         ))}
       {pointed !== null && (
         <span
           data-testid="chart-time"
-          className="absolute top-1 -translate-x-1/2 rounded-control bg-text px-1.5 py-px text-canvas"
+          className="absolute top-1 -translate-x-1/2 rounded-control bg-text px-1.5 py-px whitespace-nowrap text-canvas"
           style={{ left: `max(${percent(pointed)}, 1.5rem)` }}
         >
-          {formatClock(axis.first + (cursor ?? 0) * axis.step)}
+          {formatOnAxis(axis, axis.first + (cursor ?? 0) * axis.step)}
         </span>
       )}
     </>

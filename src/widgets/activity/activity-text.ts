@@ -15,6 +15,7 @@ export function eventText(t: Translate, row: ActivityRow): string {
 
 const tones: Partial<Readonly<Record<ActivityRow['kind'], Tone>>> = {
   outOfStorage: 'crit',
+  streamUnavailable: 'crit',
   // Servers also report it during an ordinary election.
   quorumLost: 'warn',
   silence: 'warn',
@@ -26,6 +27,7 @@ const tones: Partial<Readonly<Record<ActivityRow['kind'], Tone>>> = {
   batchAbandoned: 'warn',
   notRunning: 'unknown',
   flood: 'unknown',
+  dropped: 'unknown',
 };
 
 /** `null`: neither a failure nor a gap in the timeline. */
@@ -43,6 +45,14 @@ export function detailTexts(t: Translate, row: ActivityRow): readonly string[] {
     const { since, at } = row;
     return since < at ? [t('activity:notRunning', { from: formatWhen(since, at), to: formatClock(at) })] : [];
   }
+  if (row.kind === 'dropped') return [t(`activity:groups.${row.group}`)];
+  if (kind === 'streamAvailable')
+    return row.since < row.at ? [t('activity:detail.after', { duration: formatDuration(row.at - row.since) })] : [];
+  if (kind === 'streamMoved')
+    return [
+      ...(from === null ? [] : [t('activity:detail.left', { servers: literal(from) })]),
+      ...(to === null ? [] : [t('activity:detail.joined', { servers: literal(to) })]),
+    ];
   if (row.isPolled) return [t(kind === 'streamDeleted' ? 'activity:detail.vanished' : 'activity:detail.polled')];
   if (kind === 'streamChanged' || kind === 'consumerChanged') {
     if (changes === undefined) return [t('activity:detail.uncompared')];

@@ -1,5 +1,6 @@
 import { memo } from 'react';
 import { formatClock, formatExact, formatMoment } from '../../text/locale';
+import { useTranslation } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { isSameDay } from '../days';
 
@@ -10,6 +11,8 @@ export function When({ at }: { readonly at: number }) {
 
 /** Formatting is slow, and does not follow the clock. */
 const Moment = memo(function Moment({ at, isToday }: { readonly at: number; readonly isToday: boolean }) {
+  // A change of the time zone renders what is translated.
+  useTranslation();
   return (
     <time dateTime={new Date(at).toISOString()} title={formatExact(at)} className="type-mono block text-text-2">
       {!isToday && <span className="block text-[11px] leading-3 text-text-3">{formatMoment(at).slice(0, 10)}</span>}

@@ -6,16 +6,16 @@ import { formatMoment, joinFacts } from '../../text/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 
-const tones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy', advice: 'busy' };
+export const severityTones: Readonly<Record<Severity, Tone>> = { P1: 'crit', P2: 'warn', P3: 'busy', advice: 'busy' };
 
 /** Without a live connection, nothing is known to last or to be over. */
 export function incidentTone({ phase, severity }: Incident, isLive: boolean): Tone {
   if (!isLive) return 'unknown';
-  return phase === 'open' ? tones[severity] : phase === 'resolved' ? 'ok' : 'busy';
+  return phase === 'open' ? severityTones[severity] : phase === 'resolved' ? 'ok' : 'busy';
 }
 
 export function findingTone({ phase, severity }: Finding, isLive: boolean): Tone {
-  return isLive ? (phase === 'open' ? tones[severity] : 'ok') : 'unknown';
+  return isLive ? (phase === 'open' ? severityTones[severity] : 'ok') : 'unknown';
 }
 
 export function withPhase(t: Translate, { phase }: Incident, title: string): string {

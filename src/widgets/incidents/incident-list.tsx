@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { streamPlace } from '../../domain/base/ids';
+import { partOfSubject, type FindingRecord, type PastIncident } from '../../domain/cluster/diagnosis/finding-record';
 import { isOutage, type AffectedStreams, type IncidentRecord } from '../../domain/cluster/incidents/incident';
 import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
 import { formatExact, formatList, joinFacts } from '../../text/locale';
@@ -22,20 +23,26 @@ interface IncidentLinks {
 }
 
 /** Lists incidents: when each began and ended, and what it touched. */
-export function IncidentList({ incidents, hrefOf }: IncidentLinks & { readonly incidents: readonly IncidentRecord[] }) {
+export function IncidentList({ incidents, hrefOf }: IncidentLinks & { readonly incidents: readonly PastIncident[] }) {
   return (
     <ul>
       {incidents.map((incident) => (
         <li
           key={incident.id}
-          data-testid="incident"
-          data-kind={isOutage(incident) ? 'outage' : 'degraded'}
+          data-testid={'code' in incident ? 'finding-record' : 'incident'}
+          data-kind={'code' in incident ? incident.code : isOutage(incident) ? 'outage' : 'degraded'}
           data-state={incident.end === null ? 'open' : 'ended'}
           className="flex flex-col gap-1 border-b border-line px-3 py-2 last:border-b-0"
         >
           <IncidentHeadline incident={incident} />
-          <Impact incident={incident} hrefOf={hrefOf} />
-          <Gaps incident={incident} />
+          {'code' in incident ? (
+            <Subjects finding={incident} hrefOf={hrefOf} />
+          ) : (
+            <>
+              <Impact incident={incident} hrefOf={hrefOf} />
+              <Gaps incident={incident} />
+            </>
+          )}
         </li>
       ))}
     </ul>
@@ -43,19 +50,38 @@ export function IncidentList({ incidents, hrefOf }: IncidentLinks & { readonly i
 }
 
 /** One line: what kind of incident it was, when, and for how long. */
-export function IncidentHeadline({ incident }: { readonly incident: IncidentRecord }) {
+export function IncidentHeadline({ incident }: { readonly incident: PastIncident }) {
   const { t } = useTranslation();
   const now = useNow();
   return (
     <span className="flex flex-wrap items-center gap-x-3">
-      <span className="type-strong flex items-center gap-2 text-text">
+      <span className="type-strong flex items-center gap-2 wrap-anywhere text-text">
         <Mark tone={incidentTone(incident)} size={10} />
         {incidentTitle(t, incident)}
       </span>
       <span className="text-text-2" title={formatExact(incident.begin.at)}>
-        {joinFacts([incidentPeriod(t, incident, now), incidentLength(t, incident, now)])}
+        {joinFacts([
+          incidentPeriod(t, incident, now),
+          incidentLength(t, incident, now),
+          'effect' in incident ? t(`audit:incident.effect.${incident.effect}`) : '',
+        ])}
       </span>
     </span>
+  );
+}
+
+function Subjects({ finding: { subjects, count }, hrefOf }: IncidentLinks & { readonly finding: FindingRecord }) {
+  const { t } = useTranslation();
+  const links = subjects.flatMap((subject) => {
+    const part = partOfSubject(subject);
+    return part === null || part.kind === 'meta' ? [] : [{ text: subject.name, href: hrefOf(part) }];
+  });
+  const more = count - subjects.length;
+  return (
+    <p className="flex flex-wrap gap-x-3 pl-[18px] wrap-anywhere empty:hidden">
+      <Links links={links} />
+      {more > 0 && <span className="text-text-3">{t('audit:incident.more', { count: more })}</span>}
+    </p>
   );
 }
 

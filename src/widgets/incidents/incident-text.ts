@@ -1,25 +1,51 @@
-import { isOutage, type IncidentRecord, type IncidentTime } from '../../domain/cluster/incidents/incident';
+import type { PastIncident } from '../../domain/cluster/diagnosis/finding-record';
+import {
+  extentInTime,
+  isOutage,
+  type IncidentRecord,
+  type IncidentTime,
+  type IncidentTimes,
+} from '../../domain/cluster/incidents/incident';
+import { findingHeadline } from '../../text/findings/finding-text';
 import { formatAge, formatDuration } from '../../text/format';
 import { joinSentences } from '../../text/locale';
 import { fullName } from '../../text/name-label';
+import { withRange } from '../../text/paths';
+import { periodAround } from '../../text/typed-period';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
 import { formatWhen } from '../days';
+import { severityTones } from '../findings/incident-text';
 
-export function incidentTone(incident: IncidentRecord): Tone {
-  return isOutage(incident) ? 'crit' : 'warn';
+export function incidentTone(incident: PastIncident): Tone {
+  if ('code' in incident) return severityTones[incident.severity];
+  if (incident.effect === 'unknown') return 'unknown';
+  return isOutage(incident) && incident.effect !== 'degraded' ? 'crit' : 'warn';
+}
+
+/** Whether it is known to have touched what it was selected for. */
+export function isCertain(incident: PastIncident): boolean {
+  return incidentTone(incident) !== 'unknown';
+}
+
+/** The activity around an incident. One that goes on has no end to set. */
+export function incidentHref(activityPath: string, incident: PastIncident): string {
+  const period = extentInTime(incident);
+  return withRange(activityPath, period.to === Infinity ? null : periodAround(period));
 }
 
 /** Only something unavailable makes an outage. */
-export function incidentTitle(t: Translate, incident: IncidentRecord): string {
-  if (isOutage(incident)) return t('audit:incident.outage');
+export function incidentTitle(t: Translate, incident: PastIncident): string {
+  if ('code' in incident) return findingHeadline(t, incident).text;
+  if (isOutage(incident) && (incident.effect !== 'degraded' || incident.servers.length === 0))
+    return t('audit:incident.outage');
   const { servers } = incident;
   const how = servers.every(({ announced }) => announced) ? 'shutDown' : 'notResponding';
   return t(`audit:incident.title.${how}`, { count: servers.length });
 }
 
 /** `03:12:04 – 03:14:22`. A time that was not seen is given as a limit. */
-export function incidentPeriod(t: Translate, { begin, end, unseenSince }: IncidentRecord, now: number): string {
+export function incidentPeriod(t: Translate, { begin, end, unseenSince }: IncidentTimes, now: number): string {
   const timeText = ({ kind, at }: IncidentTime, reference: number) => {
     const time = formatWhen(at, reference);
     return kind === 'seen' ? time : t('audit:incident.before', { time });
@@ -30,7 +56,7 @@ export function incidentPeriod(t: Translate, { begin, end, unseenSince }: Incide
 }
 
 /** For how long it is known to have lasted. Empty if that is no time at all. */
-export function incidentLength(t: Translate, { begin, end, unseenSince }: IncidentRecord, now: number): string {
+export function incidentLength(t: Translate, { begin, end, unseenSince }: IncidentTimes, now: number): string {
   const lastSeen = end?.kind === 'unseen' ? (end.from ?? begin.at) : (end?.at ?? unseenSince);
   const ms = (lastSeen ?? now) - begin.at;
   if (ms <= 0) return '';

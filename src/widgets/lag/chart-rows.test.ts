@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { serverName } from '../../domain/base/ids';
+import { sampledRanges } from '../../domain/cluster/trends/trend';
 import { fc, test } from '../../testing/property';
+import { timeTicks } from '../../ui/time-chart/geometry';
 import { axisMax, chartRows, spread } from './chart-rows';
-import { spans, ticksOf, windowOf } from './history-ranges';
+import { windowOf } from './history-ranges';
 import { seriesStyles } from './series-style';
 
 const sample = (from: number, to: number, ...values: (number | null)[]) => ({ from, to, values });
@@ -68,7 +70,7 @@ describe('a line style', () => {
 });
 
 describe('the time window', () => {
-  it.each(spans)('for %s includes the current time and has stable steps', (span) => {
+  it.each(sampledRanges)('for %s includes the current time and has stable steps', (span) => {
     for (const steps of ['drawn', 'listed'] as const) {
       const now = 1_700_000_123_456;
       const window = windowOf(span, now, steps);
@@ -80,9 +82,9 @@ describe('the time window', () => {
     }
   });
 
-  it.each(spans)('for %s has several ticks, all inside the window', (span) => {
+  it.each(sampledRanges)('for %s has several ticks, all inside the window', (span) => {
     const window = windowOf(span, 1_700_000_123_456, 'drawn');
-    const ticks = ticksOf(span, window);
+    const ticks = timeTicks(window, 8).times;
     expect(ticks.length).toBeGreaterThanOrEqual(5);
     for (const tick of ticks) {
       expect(tick).toBeGreaterThanOrEqual(window.from);

@@ -3,6 +3,7 @@ import type { ServerName } from '../../domain/base/ids';
 import { gapsOf } from '../../domain/cluster/lag/gaps';
 import type { LagSeries } from '../../domain/cluster/lag/lag-model';
 import { peakAndLatest, sampleSeries, stepsOf } from '../../domain/cluster/lag/sample';
+import { sampledRanges, type TimeRange } from '../../domain/cluster/trends/trend';
 import { literal } from '../../text/literal';
 import type { Translate } from '../../text/translator';
 import { EmptyState } from '../../ui/empty-state';
@@ -10,14 +11,16 @@ import { lazyComponent } from '../../ui/lazy-component';
 import { Panel } from '../../ui/panel';
 import { Segmented } from '../../ui/segmented';
 import { Skeleton } from '../../ui/skeleton';
+import { useDrag } from '../../ui/time-chart/use-drag';
 import { useTranslation } from '../../ui/translate';
 import { useThrottled } from '../../ui/use-throttled';
 import { useWidth } from '../../ui/use-width';
+import { RangeSwitch } from '../trends/range-switch';
 import { replicaLabel } from './board-text';
 import { axisMax, chartRows } from './chart-rows';
-import { chartHeight } from './chart-size';
+import { chartHeight, plot } from './chart-size';
 import { GapStrips } from './gap-strips';
-import { ticksOf, windowOf, type HistoryRange } from './history-ranges';
+import { windowOf } from './history-ranges';
 import { HistoryTable } from './history-table';
 import { SeriesLegend } from './series-legend';
 import { seriesStyles } from './series-style';
@@ -42,8 +45,8 @@ export interface HistoryPanelProps {
   readonly since: number | null;
   /** The model's time, in ms since 1970. Nothing is drawn after it. */
   readonly now: number;
-  readonly span: HistoryRange;
-  readonly onSpan: (span: HistoryRange) => void;
+  readonly range: TimeRange;
+  readonly onRange: (range: TimeRange | null) => void;
   readonly view: '' | 'table';
   readonly onView: (view: '' | 'table') => void;
   /** Shown below the chart: the start of the history and what is not kept. */
@@ -56,20 +59,16 @@ const throttleMs = 1_000;
 /** Shows message lag over time as a chart or table. Gaps mark periods without data. */
 export function HistoryPanel(props: HistoryPanelProps) {
   const { t } = useTranslation();
-  const { title, meta, series, now, span, onSpan, view, onView, note } = props;
+  const { title, meta, series, now, range, onRange, view, onView, note } = props;
   const throttled = useThrottled(
     useMemo(() => ({ series, now }), [series, now]),
     throttleMs,
   );
+  const kept = windowOf(range, now, 'drawn');
   return (
     <Panel title={title} meta={meta} padding="none">
       <div className="flex flex-wrap justify-between gap-x-4 gap-y-2 border-b border-line px-3 py-1.5">
-        <Segmented
-          label={t('lag:history.span')}
-          current={span}
-          options={(['minutes', 'hour', 'day'] as const).map((id) => ({ id, label: t(`lag:history.spans.${id}`) }))}
-          onChoose={onSpan}
-        />
+        <RangeSwitch range={range === 'weeks' ? 'day' : range} presets={sampledRanges} onRange={onRange} />
         <Segmented
           label={t('lag:history.view')}
           current={view}
@@ -84,6 +83,8 @@ export function HistoryPanel(props: HistoryPanelProps) {
         <ChartPlaceholder />
       ) : series.length === 0 ? (
         <EmptyState title={t('lag:history.none')} />
+      ) : kept.from >= Math.min(kept.to, now) ? (
+        <EmptyState title={t('lag:history.notKept')} />
       ) : view === 'table' ? (
         <div role="region" aria-label={title} tabIndex={0} className="max-h-96 overflow-auto">
           <HistoryAsTable {...props} {...throttled} />
@@ -100,12 +101,12 @@ function labelOf(t: Translate, series: LagSeries, isOfOneStream = false): string
   return isOfOneStream ? literal(series.server) : replicaLabel(t, series);
 }
 
-function HistoryAsTable({ title, series, isOfOneStream, now, span }: HistoryPanelProps) {
+function HistoryAsTable({ title, series, isOfOneStream, now, range }: HistoryPanelProps) {
   const { t } = useTranslation();
   const { window, steps } = useMemo(() => {
-    const window = windowOf(span, now, 'listed');
+    const window = windowOf(range, now, 'listed');
     return { window, steps: series.map((one) => stepsOf(one, window)) };
-  }, [series, span, now]);
+  }, [series, range, now]);
   return (
     <HistoryTable
       caption={title}
@@ -119,11 +120,11 @@ function HistoryAsTable({ title, series, isOfOneStream, now, span }: HistoryPane
 
 function Drawing(props: HistoryPanelProps) {
   const { t } = useTranslation();
-  const { series, isOfOneStream, servers, since, now, span } = props;
+  const { series, isOfOneStream, servers, since, now, range } = props;
   const frame = useRef<HTMLDivElement>(null);
   const width = useWidth(frame);
   const { rows, lines, strips, top, window } = useMemo(() => {
-    const window = windowOf(span, now, 'drawn');
+    const window = windowOf(range, now, 'drawn');
     const samples = sampleSeries(series, window).filter(({ from }) => from < now);
     const readings = series.map((_, index) => peakAndLatest(samples, index));
     const looks = seriesStyles(
@@ -151,16 +152,20 @@ function Drawing(props: HistoryPanelProps) {
       top: axisMax(Math.max(...readings.map(({ peak: highest }) => highest ?? 0))),
       window,
     };
-  }, [t, series, isOfOneStream, servers, since, now, span]);
+  }, [t, series, isOfOneStream, servers, since, now, range]);
+  const plotOf = () => ({
+    left: (frame.current?.getBoundingClientRect().left ?? 0) + plot.left,
+    width: width - plot.left - plot.right,
+  });
+  const drag = useDrag(window, plotOf, props.onRange);
   return (
     <div
       data-testid="lag-chart"
       className="relative grid grid-cols-1 gap-x-2 px-3 pt-2 pb-1 @3xl:grid-cols-[minmax(0,1fr)_17rem]"
     >
-      <div ref={frame} className="min-w-0" style={{ minHeight: chartHeight }}>
-        {width > 0 && (
-          <LagChart rows={rows} lines={lines} window={window} ticks={ticksOf(span, window)} top={top} width={width} />
-        )}
+      <div ref={frame} className="relative min-w-0 select-none" style={{ minHeight: chartHeight }} {...drag.handlers}>
+        {width > 0 && <LagChart rows={rows} lines={lines} window={window} top={top} width={width} />}
+        {drag.selection}
         <GapStrips strips={strips} window={window} label={t('lag:history.unknownShort')} />
       </div>
       <SeriesLegend lines={lines} top={top} />

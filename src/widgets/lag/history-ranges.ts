@@ -1,33 +1,24 @@
 import type { SampleWindow } from '../../domain/cluster/lag/sample';
+import { trendSpans, type TimeRange } from '../../domain/cluster/trends/trend';
 
-const minute = 60_000;
+/** The number of a chart's steps and of a table's rows. */
+const counts = {
+  minutes: { drawn: 120, listed: 10 },
+  hour: { drawn: 240, listed: 12 },
+  day: { drawn: 240, listed: 24 },
+} as const;
 
-/** The time ranges that a history can show. */
-export const spans = ['hour', 'minutes', 'day'] as const;
-export type HistoryRange = (typeof spans)[number];
-
-/** Each range's length (ms), number of chart steps and table rows, and tick interval (ms). */
-const lengths: Readonly<
-  Record<HistoryRange, { readonly ms: number; readonly steps: number; readonly rows: number; readonly tick: number }>
-> = {
-  minutes: { ms: 10 * minute, steps: 120, rows: 10, tick: 2 * minute },
-  hour: { ms: 60 * minute, steps: 240, rows: 12, tick: 10 * minute },
-  day: { ms: 24 * 60 * minute, steps: 240, rows: 24, tick: 240 * minute },
-};
-
-/** Returns the window that ends now. Step boundaries stay fixed as time passes, so only the last step changes. */
-export function windowOf(span: HistoryRange, now: number, steps: 'drawn' | 'listed'): SampleWindow {
-  const { ms, steps: drawn, rows } = lengths[span];
-  const count = steps === 'drawn' ? drawn : rows;
-  const width = ms / count;
-  const to = Math.ceil(now / width) * width;
-  return { from: to - ms, to, steps: count };
-}
-
-/** Returns the axis ticks, at round local times. */
-export function ticksOf(span: HistoryRange, { from, to }: SampleWindow): readonly number[] {
-  const { tick } = lengths[span];
-  const offset = new Date(from).getTimezoneOffset() * minute;
-  const first = Math.ceil((from - offset) / tick) * tick + offset;
-  return Array.from({ length: Math.max(0, Math.floor((to - first) / tick) + 1) }, (_, index) => first + index * tick);
+/**
+ * The part of a range for which lag is kept, which is the last day and may be empty. Step boundaries stay fixed as
+ * time passes, so only the last step changes.
+ */
+export function windowOf(range: TimeRange, now: number, use: 'drawn' | 'listed'): SampleWindow {
+  if (typeof range !== 'string') {
+    const from = Math.max(range.from, now - trendSpans.day.length);
+    return { from, to: range.to, steps: counts.hour[use] };
+  }
+  const kept = range === 'weeks' ? 'day' : range;
+  const [{ length }, steps] = [trendSpans[kept], counts[kept][use]];
+  const to = Math.ceil(now / (length / steps)) * (length / steps);
+  return { from: to - length, to, steps };
 }

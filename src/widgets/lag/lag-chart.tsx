@@ -1,7 +1,8 @@
 import { CartesianGrid, Line, LineChart, Tooltip, XAxis, YAxis } from 'recharts';
 import type { SampleWindow } from '../../domain/cluster/lag/sample';
 import { formatCount, formatCountParts, joinValueAndUnit } from '../../text/format';
-import { formatClock, formatMinute } from '../../text/locale';
+import { formatClock } from '../../text/locale';
+import { tickText, timeTicks } from '../../ui/time-chart/geometry';
 import { useTranslation } from '../../ui/translate';
 import type { ChartRow } from './chart-rows';
 import { chartHeight, plot } from './chart-size';
@@ -11,14 +12,14 @@ export interface LagChartProps {
   readonly rows: readonly ChartRow[];
   readonly lines: readonly { readonly key: string; readonly label: string; readonly look: SeriesStyle }[];
   readonly window: SampleWindow;
-  readonly ticks: readonly number[];
   readonly top: number;
   readonly width: number;
 }
 
 /** Step lines over time, with gaps where data is missing. This is the only file that imports the chart library. */
-export function LagChart({ rows, lines, window, ticks, top, width }: LagChartProps) {
+export function LagChart({ rows, lines, window, top, width }: LagChartProps) {
   const { t } = useTranslation();
+  const { times, hasSeconds } = timeTicks(window, 8);
   const tick = { fill: 'var(--text-3)', fontSize: 11, fontFamily: 'var(--font-mono)' };
   return (
     <LineChart
@@ -33,9 +34,9 @@ export function LagChart({ rows, lines, window, ticks, top, width }: LagChartPro
         dataKey="at"
         type="number"
         domain={[window.from, window.to]}
-        ticks={[...ticks]}
+        ticks={[...times]}
         height={plot.bottom}
-        tickFormatter={(at: number) => formatMinute(at)}
+        tickFormatter={(at: number) => tickText(at, hasSeconds)}
         tick={tick}
         axisLine={{ stroke: 'var(--line-strong)' }}
         tickLine={false}

@@ -1,6 +1,6 @@
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isResponding } from '../../domain/cluster/model/presence';
-import type { RowTrend, TrendRange } from '../../domain/cluster/trends/trend';
+import type { RowTrend, TimeRange } from '../../domain/cluster/trends/trend';
 import { formatRateParts, joinValueAndUnit } from '../../text/format';
 import type { Translate } from '../../ui/translate';
 import { rateColumn, sparkColumn } from '../trends/trend-columns';
@@ -10,7 +10,7 @@ import type { ServerColumn } from './number-column';
 export function serverTrendColumns(
   t: Translate,
   trends: ReadonlyMap<string, RowTrend>,
-  range: TrendRange,
+  range: TimeRange,
 ): readonly ServerColumn[] {
   const trendOf = ({ name }: ServerModel) => trends.get(name);
   // The trend follows a few seconds after a server has stopped responding.

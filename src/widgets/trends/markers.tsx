@@ -1,20 +1,24 @@
 import { Crown, Power, RotateCw, SquarePen } from 'lucide-react';
 import type { ActivityRow } from '../../domain/actions/audit/activity';
-import { isOutage, type IncidentRecord } from '../../domain/cluster/incidents/incident';
+import type { PastIncident } from '../../domain/cluster/diagnosis/finding-record';
 import type { ClusterPart } from '../../domain/cluster/model/cluster-part';
 import type { TrendKind } from '../../domain/cluster/trends/trend';
+import type { Period } from '../../lib/period';
 import { withLabel } from '../../text/locale';
 import { fullName } from '../../text/name-label';
-import type { Marker, Period } from '../../ui/time-chart/chart';
+import type { Marker } from '../../ui/time-chart/chart';
 import type { Translate } from '../../ui/translate';
-import { incidentTitle } from '../incidents/incident-text';
+import { incidentHref, incidentTitle, incidentTone, isCertain } from '../incidents/incident-text';
 
 export interface MarkerSources {
   readonly kind: TrendKind;
   /** A server's name, or the names from the account down, as in the activity: `ORDERS/ORDERS/billing`. */
   readonly path: string;
   readonly activity: readonly ActivityRow[];
-  readonly incidents: readonly IncidentRecord[];
+  /** Those that touched the subject. */
+  readonly incidents: readonly PastIncident[];
+  /** The subject's activity, without a time range. */
+  readonly activityPath: string;
   /** `null`: the activity. */
   readonly hrefOf: (place: ClusterPart | null) => string;
 }
@@ -24,7 +28,10 @@ type Look = Pick<Marker, 'label' | 'icon' | 'tone' | 'rank'>;
 const icon = { size: 12, strokeWidth: 1.75, 'aria-hidden': true } as const;
 
 /** Outages, restarts, elections and actions. What happens to a server is marked everywhere, since it explains the rest. */
-export function markersOf(t: Translate, { kind, path, activity, incidents, hrefOf }: MarkerSources): readonly Marker[] {
+export function markersOf(
+  t: Translate,
+  { kind, path, activity, incidents, activityPath, hrefOf }: MarkerSources,
+): readonly Marker[] {
   const concerns = ({ subject, place, kind: event }: ActivityRow) => {
     if (event === 'notRunning') return true;
     if (kind === 'server') return subject === path;
@@ -36,16 +43,22 @@ export function markersOf(t: Translate, { kind, path, activity, incidents, hrefO
     const look = lookOf(t, row, kind === 'stream' || kind === 'consumer');
     return look === null ? [] : [{ ...look, id: row.id, at: row.at, href: hrefOf(row.place) }];
   });
-  const outages = incidents.filter(isOutage).map((incident) => ({
+  const outages = incidents.filter(isMarked).map((incident) => ({
     id: `incident ${String(incident.id)}`,
     at: incident.begin.at,
     label: incidentTitle(t, incident),
     icon: null,
-    tone: 'crit' as const,
-    rank: 1,
-    href: hrefOf(null),
+    tone: incidentTone(incident) === 'crit' ? ('crit' as const) : ('warn' as const),
+    // Its own outage matters more to a stream than the server's.
+    rank: 'effect' in incident ? -2 : 1,
+    href: incidentHref(activityPath, incident),
   }));
-  return [...events, ...(kind === 'cluster' ? outages : [])];
+  return [...events, ...outages];
+}
+
+/** A server that was down has its own marker, and an early warning needs none. */
+function isMarked(incident: PastIncident): boolean {
+  return 'code' in incident ? incident.severity !== 'P3' : incidentTone(incident) === 'crit';
 }
 
 function lookOf(t: Translate, row: ActivityRow, isOwn: boolean): Look | null {
@@ -65,7 +78,13 @@ function lookOf(t: Translate, row: ActivityRow, isOwn: boolean): Look | null {
     return { label, icon: <SquarePen {...icon} />, tone: null, rank: 3 };
   }
   // The cluster's and the accounts' charts would be full of these.
-  if (isOwn && (row.kind === 'streamChanged' || row.kind === 'streamPurged' || row.kind === 'consumerChanged')) {
+  if (
+    isOwn &&
+    (row.kind === 'streamMoved' ||
+      row.kind === 'streamChanged' ||
+      row.kind === 'streamPurged' ||
+      row.kind === 'consumerChanged')
+  ) {
     const label = t(`activity:kind.${row.kind}`);
     return row.isRoutine ? null : { label, icon: <SquarePen {...icon} />, tone: null, rank: 3 };
   }
@@ -77,10 +96,12 @@ function lookOf(t: Translate, row: ActivityRow, isOwn: boolean): Look | null {
   return null;
 }
 
-/** The times of incidents. One that goes on lasts beyond any axis. */
-export function bandsOf(incidents: readonly IncidentRecord[]): readonly Period[] {
-  return incidents.map(({ begin, end, unseenSince }) => ({
-    from: begin.at,
-    to: end?.kind === 'unseen' ? (end.from ?? begin.at) : (end?.at ?? unseenSince ?? Infinity),
-  }));
+/** The times in which a server or a stream was down. One that goes on lasts beyond any axis. */
+export function bandsOf(incidents: readonly PastIncident[]): readonly Period[] {
+  return incidents
+    .filter((one) => !('code' in one) && isCertain(one))
+    .map(({ begin, end, unseenSince }) => ({
+      from: begin.at,
+      to: end?.kind === 'unseen' ? (end.from ?? begin.at) : (end?.at ?? unseenSince ?? Infinity),
+    }));
 }

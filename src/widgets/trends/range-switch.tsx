@@ -1,14 +1,64 @@
-import { trendRanges, type TrendRange } from '../../domain/cluster/trends/trend';
+import type { TimeRange, TrendRange } from '../../domain/cluster/trends/trend';
+import type { Period } from '../../lib/period';
+import { formatClock, formatDay, formatMinute, formatZone, isUtcShown } from '../../text/locale';
+import type { Translate } from '../../text/translator';
+import { Button } from '../../ui/button';
+import { Popover } from '../../ui/popover';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
+import { isSameDay } from '../days';
+import { PeriodForm } from './period-form';
 
 export interface RangeSwitchProps {
-  readonly range: TrendRange;
-  readonly onRange: (range: TrendRange) => void;
+  /** `null`: all that is kept. */
+  readonly range: TimeRange | null;
+  readonly presets: readonly TrendRange[];
+  readonly offersAll?: boolean;
+  readonly onRange: (range: TimeRange | null) => void;
 }
 
-export function RangeSwitch({ range, onRange }: RangeSwitchProps) {
+/** Chooses a time up to now, or a typed period. */
+export function RangeSwitch({ range, presets, offersAll = false, onRange }: RangeSwitchProps) {
   const { t } = useTranslation();
-  const options = trendRanges.map((id) => ({ id, label: t(`trends:range.${id}`) }));
-  return <Segmented label={t('trends:range.label')} current={range} options={options} onChoose={onRange} />;
+  const options = [...presets, ...(offersAll ? (['all'] as const) : [])].map((id) => ({
+    id,
+    label: t(`trends:range.${id}`),
+  }));
+  const period = typeof range === 'string' ? null : range;
+  return (
+    <div className="flex flex-wrap justify-end gap-1">
+      <Segmented
+        label={t('trends:range.label')}
+        current={typeof range === 'string' ? range : period ? null : 'all'}
+        options={options}
+        onChoose={(id) => onRange(id === 'all' ? null : id)}
+      />
+      <Popover
+        label={t('trends:period.title')}
+        align="right"
+        onOpened={(popover) => popover.querySelector('input')?.focus()}
+        trigger={(attributes) => (
+          <Button size="small" look={period ? 'normal' : 'quiet'} data-testid="period" {...attributes}>
+            {period ? periodText(t, period) : t(isUtcShown() ? 'trends:period.openUtc' : 'trends:period.open')}
+          </Button>
+        )}
+      >
+        {(close) => (
+          <PeriodForm
+            period={period}
+            onPeriod={(next) => {
+              close();
+              onRange(next);
+            }}
+          />
+        )}
+      </Popover>
+    </div>
+  );
+}
+
+function periodText(t: Translate, { from, to }: Period): string {
+  const clock = to - from < 600_000 ? formatClock : formatMinute;
+  const end = isSameDay(from, to) ? clock(to) : `${formatDay(to).slice(5)} ${clock(to)}`;
+  return t('audit:incident.period', { from: `${formatDay(from)} ${clock(from)}`, to: `${end} ${formatZone(to)}` });
 }

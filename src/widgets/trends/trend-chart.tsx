@@ -1,5 +1,6 @@
 import { memo, useMemo } from 'react';
-import { trendSpans, type Trend, type TrendRange } from '../../domain/cluster/trends/trend';
+import { asOfItsEnd, trendSpans, type TimeRange, type Trend } from '../../domain/cluster/trends/trend';
+import { formatDuration } from '../../text/format';
 import { joinFacts, withLabel } from '../../text/locale';
 import { NameScope, type NameReaders } from '../../ui/names/name-scope';
 import { Panel } from '../../ui/panel';
@@ -10,13 +11,15 @@ import { useNow } from '../../ui/use-now';
 import { formatWhen } from '../days';
 import { forecastBasis, forecastText } from './forecast-text';
 import { lanesOf } from './lanes';
+import { LatestIncident } from './latest-incident';
 import { bandsOf, markersOf, type MarkerSources } from './markers';
 import { RangeSwitch, type RangeSwitchProps } from './range-switch';
 
 export interface TrendChartProps extends MarkerSources {
   /** `null`: still loading. */
   readonly trend: Trend | null;
-  readonly range: TrendRange;
+  readonly range: TimeRange;
+  readonly onRange: (range: TimeRange | null) => void;
 }
 
 /** Without a sample for this long, the axis moves on by itself and leaves a gap (ms). */
@@ -41,21 +44,31 @@ export function TrendChart(props: TrendChartProps) {
 
 const Chart = memo(function Chart(props: TrendChartProps & { readonly trend: Trend; readonly to: number }) {
   const { t } = useTranslation();
-  const { trend, range, to, kind, path, activity, incidents, hrefOf } = props;
+  const { trend, range, onRange, to, kind, path, activity, incidents, activityPath, hrefOf } = props;
+  const end = typeof range === 'string' ? Infinity : range.to;
   const axis = useMemo(() => {
-    const start = Math.max(trend.from, to - trendSpans[range].length);
     const { from: first, step } = trend;
+    if (typeof range !== 'string')
+      return { from: range.from, to: to > range.from ? Math.min(range.to, to) : range.to, first, step };
+    const start = Math.max(trend.from, to - trendSpans[range].length);
     return { from: Math.min(start, to - minLength), to, first, step };
   }, [trend, range, to]);
-  const lanes = useMemo(() => lanesOf(t, kind, trend), [t, kind, trend]);
+  const lanes = useMemo(() => lanesOf(t, kind, end < trend.asOf ? asOfItsEnd(trend) : trend), [t, kind, trend, end]);
   const markers = useMemo(
-    () => markersOf(t, { kind, path, activity, incidents, hrefOf }),
-    [t, kind, path, activity, incidents, hrefOf],
+    () => markersOf(t, { kind, path, activity, incidents, activityPath, hrefOf }).filter(({ at }) => at <= end),
+    [t, kind, path, activity, incidents, activityPath, hrefOf, end],
   );
   const bands = useMemo(() => bandsOf(incidents), [incidents]);
   return (
     <NameScope rows={trend.shares} names={shareNames}>
-      <TimeChart label={t('trends:axis')} axis={axis} lanes={lanes} markers={markers} bands={bands} />
+      <TimeChart
+        label={t('trends:axis')}
+        axis={axis}
+        lanes={lanes}
+        markers={markers}
+        bands={bands}
+        onPeriod={onRange}
+      />
     </NameScope>
   );
 });
@@ -70,13 +83,14 @@ export function RecordingNote({ trend, range }: Pick<TrendChartProps, 'trend' | 
         : joinFacts([
             t('trends:since', { time: formatWhen(trend.since, trend.asOf) }),
             trend.isRecentOnly && range !== 'minutes' ? t('trends:recentOnly') : '',
+            trend.step >= trendSpans.day.step ? t('trends:step', { step: formatDuration(trend.step) }) : '',
           ])}
     </span>
   );
 }
 
 /** The charts on the page of a server, an account, a stream or a consumer. */
-export function TrendPanel({ onRange, ...chart }: TrendChartProps & RangeSwitchProps) {
+export function TrendPanel(chart: TrendChartProps & RangeSwitchProps) {
   const { t } = useTranslation();
   const { trend, range } = chart;
   const forecast = trend?.forecast ?? null;
@@ -92,11 +106,12 @@ export function TrendPanel({ onRange, ...chart }: TrendChartProps & RangeSwitchP
             </span>
           )}
           <RecordingNote trend={trend} range={range} />
-          <RangeSwitch range={range} onRange={onRange} />
+          <RangeSwitch {...chart} />
         </>
       }
     >
       <TrendChart {...chart} />
+      <LatestIncident {...chart} />
     </Panel>
   );
 }

@@ -1,6 +1,6 @@
 import { memo } from 'react';
 import { decodeSpark, riseOf } from '../../domain/cluster/trends/spark';
-import type { RowTrend, TrendRange } from '../../domain/cluster/trends/trend';
+import type { RowTrend, TimeRange } from '../../domain/cluster/trends/trend';
 import { formatBytesParts, formatRateParts } from '../../text/format';
 import type { Column } from '../../ui/data-table/column';
 import type { Shade } from '../../ui/time-chart/chart';
@@ -64,11 +64,11 @@ export function growthColumn<Row>(t: Translate, trendOf: TrendOf<Row>): Column<R
 export function sparkColumn<Row>(
   t: Translate,
   trendOf: TrendOf<Row>,
-  { range = 'minutes', shadeOf }: { readonly range?: TrendRange; readonly shadeOf?: (row: Row) => Shade } = {},
+  { range = 'minutes', shadeOf }: { readonly range?: TimeRange; readonly shadeOf?: (row: Row) => Shade } = {},
 ): Column<Row> {
   return {
     id: 'trend',
-    header: t(`trends:last.${range}`),
+    header: t(`trends:last.${typeof range === 'string' ? range : 'period'}`),
     width: 'minmax(7rem, 2fr)',
     priority: 3,
     first: 'descending',

@@ -1,32 +1,55 @@
-import { consumerPlace, streamPlace, type AccountId, type StreamKey } from '../../base/ids';
-import type { ClusterPart } from '../../cluster/model/cluster-part';
-import type { ActivityRow } from './activity';
+import { overlaps } from '../../../lib/period';
+import { consumerPlace, streamPlace, type AccountId } from '../../base/ids';
+import { streamOfPart, type ClusterPart } from '../../cluster/model/cluster-part';
+import type { HistoryQuery } from '../../cluster/model/history-query';
+import { betweenServers, type ActivityRow } from './activity';
 
-/** The stream that an entry is about, or to which its consumer belongs. */
-export function streamOfEntry({ place }: ActivityRow): StreamKey | null {
-  if (place?.kind === 'consumer') return consumerPlace(place.consumer).stream;
-  return place?.kind === 'stream' ? place.stream : null;
-}
+/** What decides whether an entry is selected. */
+export type EntryOutline = Pick<ActivityRow, 'kind' | 'subject' | 'place' | 'from' | 'to' | 'since' | 'at'> & {
+  readonly account?: AccountId | undefined;
+};
 
-export function accountOfEntry(row: ActivityRow): AccountId | null {
-  const stream = streamOfEntry(row);
+export function accountOfEntry(row: EntryOutline): AccountId | null {
+  const stream = streamOfPart(row.place);
   return stream === null ? (row.account ?? null) : streamPlace(stream).account;
 }
 
+/** Whether an entry says that the timeline lacks something. */
+export function isGap({ kind }: EntryOutline): boolean {
+  return kind === 'notRunning' || kind === 'link' || kind === 'flood' || kind === 'dropped';
+}
+
+/** Gaps in the timeline are part of every selection that they affect. */
+export function isSelected(row: EntryOutline, { part, account, period, event }: HistoryQuery): boolean {
+  if (event !== undefined) return Math.trunc(row.since) === parseInt(event);
+  if (!overlaps({ from: row.kind === 'dropped' ? 0 : row.since, to: row.at }, period)) return false;
+  if (isGap(row)) return row.kind !== 'flood' || account === undefined || account === row.account;
+  return (part === undefined || isAbout(row, part)) && (account === undefined || accountOfEntry(row) === account);
+}
+
+const feltByConsumers: readonly ActivityRow['kind'][] = [
+  'streamPurged',
+  'streamDeleted',
+  'streamMoved',
+  'streamUnavailable',
+  'streamAvailable',
+];
+
 /**
- * Whether an entry belongs to the history of a thing. A stream's includes its consumers, a consumer's the purges and
- * the end of its stream, and a server's the leaderships that it won and lost.
+ * Whether an entry belongs to the history of a thing. A stream's includes its consumers, a consumer's what it feels
+ * of its stream, and a server's the leaderships and replicas that it won and lost.
  */
-export function isAbout(row: ActivityRow, thing: ClusterPart): boolean {
+export function isAbout(row: EntryOutline, thing: ClusterPart): boolean {
   const { kind, place } = row;
   switch (thing.kind) {
     case 'stream':
-      return streamOfEntry(row) === thing.stream;
+      return streamOfPart(place) === thing.stream;
     case 'consumer':
-      if (kind === 'streamPurged' || kind === 'streamDeleted')
-        return streamOfEntry(row) === consumerPlace(thing.consumer).stream;
+      if (feltByConsumers.includes(kind)) return streamOfPart(place) === consumerPlace(thing.consumer).stream;
       return place?.kind === 'consumer' && place.consumer === thing.consumer;
     case 'server':
+      if (kind === 'streamMoved')
+        return [row.from, row.to].some((names) => names?.split(betweenServers).includes(thing.server));
       if (kind.endsWith('Election')) return row.from === thing.server || row.to === thing.server;
       return place?.kind === 'server'
         ? place.server === thing.server

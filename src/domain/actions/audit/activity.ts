@@ -1,6 +1,7 @@
+import { fingerprint } from '../../../lib/fingerprint';
 import type { AccountId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { ClusterPart } from '../../cluster/model/cluster-part';
+import { streamOfPart, type ClusterPart } from '../../cluster/model/cluster-part';
 import type { EventChannel, EventClient } from '../../replies/client-event';
 import type { AssetEvent, ConnectionState } from '../../replies/observation';
 import type { ActionName } from '../commands/action-name';
@@ -10,6 +11,7 @@ import type { Outcome } from '../commands/command';
 export type ActivityRow = ActivityEvent & ActivityFacts;
 
 export interface ActivityFacts {
+  /** Outlasts a restart: see `eventIdOf`. */
   readonly id: string;
   /** The latest occurrence. */
   readonly at: LocalMs;
@@ -55,6 +57,8 @@ export type ActivityEvent =
   | { readonly kind: 'notRunning' }
   /** Conclave's own connection changed to this state. */
   | { readonly kind: 'link'; readonly state: ConnectionState }
+  /** Older entries of this group were dropped for lack of room. */
+  | { readonly kind: 'dropped'; readonly group: ActivityGroup }
   /** So many events arrived that Conclave stopped listening to them for {@link floodPause}. */
   | { readonly kind: 'flood'; readonly channel: EventChannel };
 
@@ -66,6 +70,11 @@ export type ClusterEventKind =
   | 'streamElection'
   | 'consumerElection'
   | 'quorumLost'
+  | 'streamUnavailable'
+  /** `since` is when it became unavailable, if Conclave watched all the time. */
+  | 'streamAvailable'
+  /** `from` lists the servers that it left, and `to` those that it joined. */
+  | 'streamMoved'
   | 'silence'
   | 'return'
   /** A new process runs under the server's name. `from` and `to` are its versions, if they differ. */
@@ -94,12 +103,21 @@ export type ClusterEventKind =
   | 'evacuationCancelled'
   | 'evacuationEnded';
 
-export const activityGroups = ['streams', 'consumers', 'messages', 'logins', 'elections', 'servers', 'own'] as const;
+export const activityGroups = [
+  'streams',
+  'outages',
+  'consumers',
+  'messages',
+  'logins',
+  'elections',
+  'servers',
+  'own',
+] as const;
 
 /** What an entry is about. `own`: Conclave itself and its actions. */
 export type ActivityGroup = (typeof activityGroups)[number];
 
-/** Entries kept of each group, and of routine ones. However many arrive of one, they displace none of another. */
+/** Entries listed of each group, and of routine ones. However many arrive of one, they displace none of another. */
 export const maxEntries = 500;
 
 const groups: Readonly<Record<ActivityRow['kind'], ActivityGroup>> = {
@@ -107,6 +125,9 @@ const groups: Readonly<Record<ActivityRow['kind'], ActivityGroup>> = {
   streamChanged: 'streams',
   streamDeleted: 'streams',
   streamPurged: 'streams',
+  streamMoved: 'streams',
+  streamUnavailable: 'outages',
+  streamAvailable: 'outages',
   backupBegun: 'streams',
   backupEnded: 'streams',
   backupFailed: 'streams',
@@ -152,9 +173,10 @@ const groups: Readonly<Record<ActivityRow['kind'], ActivityGroup>> = {
   notRunning: 'own',
   link: 'own',
   flood: 'own',
+  dropped: 'own',
 };
 
-export function groupOf({ kind }: ActivityEvent): ActivityGroup {
+export function groupOf({ kind }: Pick<ActivityEvent, 'kind'>): ActivityGroup {
   // A file of a later version may hold kinds that this one does not know.
   return Object.hasOwn(groups, kind) ? groups[kind] : 'own';
 }
@@ -173,3 +195,24 @@ const routineKinds: readonly ActivityRow['kind'][] = [
 export function isRoutine(row: ActivityRow): boolean {
   return row.isRoutine === true || routineKinds.includes(row.kind);
 }
+
+/** The entries that compete for room. */
+export type ActivityShelf = ActivityGroup | 'routine';
+
+export function shelfOf(row: ActivityRow): ActivityShelf {
+  return isRoutine(row) ? 'routine' : groupOf(row);
+}
+
+/** Made from the entry alone, so that it needs no storing and tells a tenant nothing of the entries in between. */
+export function eventIdOf(
+  { since, kind, subject, place }: Pick<ActivityRow, 'since' | 'kind' | 'subject' | 'place'>,
+  taken: ReadonlyMap<string, unknown>,
+): string {
+  const plain = `${Math.trunc(since)}-${fingerprint(`${kind} ${subject} ${streamOfPart(place) ?? ''}`)}`;
+  let id = plain;
+  for (let twin = 2; taken.has(id); twin += 1) id = `${plain}-${twin}`;
+  return id;
+}
+
+/** Between the names in the `from` and `to` of a move. */
+export const betweenServers = ', ';

@@ -1,9 +1,9 @@
 import type { StreamKey } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
 import type { Disappearance } from '../../cluster/diagnosis/expected/deviation';
-import type { ClusterPart } from '../../cluster/model/cluster-part';
+import { streamOfPart, type ClusterPart } from '../../cluster/model/cluster-part';
 import type { ActivityRow } from '../audit/activity';
-import { deletionOf, streamOfEntry } from '../audit/activity-filter';
+import { deletionOf } from '../audit/activity-filter';
 
 /** A follower may report an asset for this long after its deletion (ms). */
 const reportDelay: DurationMs = 3000;
@@ -33,7 +33,7 @@ export class Deletions {
       this.#byStream = new Map();
       for (const row of this.#activity.values()) {
         if (!/Created|Deleted|action/.test(row.kind)) continue;
-        const key = streamOfEntry(row);
+        const key = streamOfPart(row.place);
         const rows = this.#byStream.get(key) ?? [];
         rows.push(row);
         this.#byStream.set(key, rows);

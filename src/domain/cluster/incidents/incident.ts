@@ -1,3 +1,4 @@
+import type { Period } from '../../../lib/period';
 import type { DomainName, ServerName, StreamKey } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 
@@ -20,6 +21,15 @@ export interface IncidentRecord {
   readonly unavailable: AffectedStreams;
   /** Streams that lacked a replica and stayed available. */
   readonly degraded: AffectedStreams;
+  /** In the selection for one stream: what it did to that stream. `unknown`: not all names were kept. */
+  readonly effect?: 'unavailable' | 'degraded' | 'unknown';
+}
+
+export type IncidentTimes = Pick<IncidentRecord, 'begin' | 'end' | 'unseenSince'>;
+
+/** For as long as it may have lasted. */
+export function extentInTime({ begin, end, unseenSince }: IncidentTimes): Period {
+  return { from: begin.at, to: end?.at ?? unseenSince ?? Infinity };
 }
 
 export type IncidentTime =
@@ -45,6 +55,8 @@ export interface AffectedStreams {
   readonly count: number;
   /** The first few. */
   readonly named: readonly AffectedStream[];
+  /** The rest, while there is room for them. Pages do not get them. */
+  readonly others?: readonly StreamKey[];
 }
 
 export interface AffectedStream {
@@ -58,6 +70,10 @@ export function isOutage({ unavailable, metas }: Pick<IncidentRecord, 'unavailab
 }
 
 /** The incident once it is no longer updated. */
-export function toStaleIncident(incident: IncidentRecord, lastSeen: LocalMs): IncidentRecord {
+export function toStaleIncident<Row extends IncidentTimes>(incident: Row, lastSeen: LocalMs): Row {
   return incident.end === null ? { ...incident, unseenSince: incident.unseenSince ?? lastSeen } : incident;
+}
+
+export function namedOnly({ count, named }: AffectedStreams): AffectedStreams {
+  return { count, named };
 }

@@ -2,7 +2,13 @@ import type { DurationMs, LocalMs } from '../../base/time';
 import type { ClusterModel } from '../model/cluster-model';
 import { beginOf, type UnwatchedPeriod } from './begin';
 import { addImpact, hasRecovered, hasTrouble, impactOf, noImpact, type IncidentImpact } from './impact';
-import type { AffectedStream, AffectedStreams, IncidentRecord, IncidentTime } from './incident';
+import {
+  namedOnly,
+  type AffectedStream,
+  type AffectedStreams,
+  type IncidentRecord,
+  type IncidentTime,
+} from './incident';
 
 /** The incidents seen so far, and what is needed to recognise the next. */
 export interface IncidentLog {
@@ -33,7 +39,9 @@ export const emptyIncidentLog: IncidentLog = {
   gap: null,
 };
 
-export const maxIncidents = 100;
+export const maxIncidents = 1000;
+/** Of all incidents together. */
+const maxOtherStreams = 500_000;
 /** Per incident. */
 export const maxNamedStreams = 12;
 
@@ -111,7 +119,21 @@ function continued(open: OpenIncident, model: ClusterModel): OpenIncident {
 /** Closes an incident. */
 export function withEnded(log: IncidentLog, open: OpenIncident, end: IncidentTime): IncidentLog {
   const incident = { ...incidentOf(open, log.ended), end, unseenSince: null };
-  return { ...log, ended: [...log.ended, incident].slice(-maxIncidents), open: null };
+  return { ...log, ended: withinRoom([...log.ended, incident].slice(-maxIncidents)), open: null };
+}
+
+/** The oldest incidents forget their degraded streams first, then their unavailable ones. */
+function withinRoom(ended: readonly IncidentRecord[]): readonly IncidentRecord[] {
+  let room = maxOtherStreams;
+  const fitted = (streams: AffectedStreams) => {
+    room -= streams.others?.length ?? 0;
+    return room >= 0 ? streams : namedOnly(streams);
+  };
+  const fitting = ended
+    .toReversed()
+    .map((one) => ({ ...one, unavailable: fitted(one.unavailable) }))
+    .map((one) => ({ ...one, degraded: fitted(one.degraded) }));
+  return room >= 0 ? ended : fitting.reverse();
 }
 
 /** All incidents, oldest first. */
@@ -124,11 +146,11 @@ function incidentOf(
   earlier: readonly IncidentRecord[],
 ): IncidentRecord {
   const streams = [...impact.streams.values()];
-  const unavailable = firstOf(
+  const unavailable = affectedStreamsOf(
     streams.filter(({ wasUnavailable }) => wasUnavailable),
     maxNamedStreams,
   );
-  const degraded = firstOf(
+  const degraded = affectedStreamsOf(
     streams.filter(({ wasUnavailable }) => !wasUnavailable),
     maxNamedStreams - unavailable.named.length,
   );
@@ -137,9 +159,10 @@ function incidentOf(
   return { id, begin, end: null, unseenSince, hasGap, servers, metas, unavailable, degraded };
 }
 
-function firstOf(streams: readonly AffectedStream[], limit: number): AffectedStreams {
+export function affectedStreamsOf(streams: readonly AffectedStream[], limit: number): AffectedStreams {
   return {
     count: streams.length,
     named: streams.slice(0, limit).map(({ key, accountName }) => ({ key, accountName })),
+    ...(streams.length > limit && { others: streams.slice(limit).map(({ key }) => key) }),
   };
 }

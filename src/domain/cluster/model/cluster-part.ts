@@ -1,4 +1,4 @@
-import type { ConsumerKey, DomainName, ServerName, StreamKey } from '../../base/ids';
+import { consumerPlace, type ConsumerKey, type DomainName, type ServerName, type StreamKey } from '../../base/ids';
 
 /** Something in a cluster that has a page of its own. */
 export type ClusterPart =
@@ -6,3 +6,9 @@ export type ClusterPart =
   | { readonly kind: 'meta'; readonly domain: DomainName }
   | { readonly kind: 'stream'; readonly stream: StreamKey }
   | { readonly kind: 'consumer'; readonly consumer: ConsumerKey };
+
+/** The stream that a part is, or whose consumer it is. */
+export function streamOfPart(part: ClusterPart | null | undefined): StreamKey | null {
+  if (part?.kind === 'consumer') return consumerPlace(part.consumer).stream;
+  return part?.kind === 'stream' ? part.stream : null;
+}

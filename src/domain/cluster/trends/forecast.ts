@@ -19,7 +19,7 @@ export function storageForecast(
 ): StorageForecast | null {
   const day = windowOf(history, 'server', 'day');
   const count = Math.min(day.count, Math.ceil(lookBack.most / day.step));
-  const window = { from: day.from + (day.count - count) * day.step, step: day.step, count };
+  const window = { sources: day.sources, from: day.from + (day.count - count) * day.step, step: day.step, count };
   let growing: ReadonlyMap<ServerName, GrowingStreams> | undefined;
   let forecast: StorageForecast | null = null;
   for (const { name, totals, presence } of servers) {

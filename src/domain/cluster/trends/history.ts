@@ -6,9 +6,10 @@ import type { Meter } from './meter';
 import type { SampleSink } from './sample';
 import { knowsNoStream, Sampler, type StreamTrouble } from './sampler';
 import { TrendTable } from './table';
-import { trendKinds, trendMetrics, trendRanges, trendSpans, type TrendKind, type TrendRange } from './trend';
+import { sampledRanges, trendKinds, trendMetrics, trendSpans, type TrendKind, type TrendRange } from './trend';
+import { extendWeeks } from './weeks';
 
-/** The memory for all of it. More streams and consumers get a longer step. */
+/** The memory for all but the 14 days. More streams and consumers get a longer step. */
 export const maxTrendBytes = 24 * 1024 * 1024;
 
 /** What a subject takes besides its frames: its places in maps, its meter and its last sample (measured). */
@@ -28,6 +29,8 @@ export const alwaysKept = 20;
 /** Once a minute, and first when there are rates. */
 const ranking = { every: 12, first: 4 } as const;
 
+const weeksPeriod: DurationMs = 60_000;
+
 const rowKinds = ['stream', 'consumer'] as const;
 
 type ByKind<Value> = Readonly<Record<TrendKind, Value>>;
@@ -44,11 +47,11 @@ function byKind<Value>(make: (kind: TrendKind) => Value): ByKind<Value> {
 
 const noTrouble: StreamTrouble = { unavailable: NaN, underReplicated: NaN };
 
-/** Rates, storage and backlog over time: ten minutes of every row, and a day of the most important. */
+/** Rates, storage and backlog over time: ten minutes of every row, a day of the most important, and 14 days coarsely. */
 export class TrendHistory {
   readonly tables = byKind((kind): Readonly<Record<TrendRange, TrendTable>> => {
     const table = (range: TrendRange) => new TrendTable(trendMetrics[kind], trendSpans[range].length);
-    return { minutes: table('minutes'), hour: table('hour'), day: table('day') };
+    return { minutes: table('minutes'), hour: table('hour'), day: table('day'), weeks: table('weeks') };
   });
   /** Changes whenever a sample is due. */
   version = 0;
@@ -58,11 +61,15 @@ export class TrendHistory {
   #rowSteps: Partial<ByKind<DurationMs>> = {};
   #trouble = noTrouble;
   #samples = 0;
+  /** When the first sample was taken that the 14 days lack. */
+  #unfoldedSince: number | null = null;
+
+  constructor(private readonly keepsWeeks = false) {}
 
   /** When the oldest sample that is still kept was taken; `null` before the first. */
   get since(): LocalMs | null {
-    const { day, hour, minutes } = this.tables.cluster;
-    const since = day.since ?? hour.since ?? minutes.since;
+    const { weeks, day, hour, minutes } = this.tables.cluster;
+    const since = weeks.since ?? day.since ?? hour.since ?? minutes.since;
     return since === null ? null : localMs(since);
   }
 
@@ -85,9 +92,19 @@ export class TrendHistory {
     if (!isLive || Math.abs(model.now - this.asOf) > longestRowStep) this.#sampler.consumers.interrupt();
     this.asOf = model.now;
     this.version += 1;
+    if (this.keepsWeeks) this.#extendWeeks(model, isLive);
     if (isLive) this.#sample(model);
     else for (const kind of trendKinds) this.tables[kind].minutes.skip();
     this.#trouble = noTrouble;
+  }
+
+  #extendWeeks(model: ClusterModel, isLive: boolean): void {
+    const from = this.#unfoldedSince;
+    if (from !== null && Math.abs(model.now - from) < weeksPeriod) return;
+    this.#unfoldedSince = isLive ? model.now : null;
+    if (from === null) return;
+    const isComplete = isLive && model.summary.reading === null && hasAllServers(model);
+    for (const kind of trendKinds) extendWeeks(kind, this.tables[kind], { from, to: from + weeksPeriod }, isComplete);
   }
 
   #sample(model: ClusterModel): void {
@@ -100,7 +117,7 @@ export class TrendHistory {
       consumer: Math.max(fitting, polledStep(consumers.size, periods.consumers)),
     };
     for (const kind of trendKinds)
-      for (const range of trendRanges)
+      for (const range of sampledRanges)
         this.tables[kind][range].begin(now, this.stepOf(kind, range), range === 'minutes' ? counts[kind] : 0);
     this.#samples += 1;
     if (this.#samples % ranking.every === ranking.first) this.#rank(model);
@@ -121,7 +138,7 @@ export class TrendHistory {
   #rank({ summary, servers }: ClusterModel): void {
     if (summary.reading !== null || summary.readingConsumers !== null) return;
     // What a missing server holds is not gone.
-    const isComplete = [...servers.values()].every(({ presence }) => presence.kind === 'answering');
+    const isComplete = hasAllServers({ servers });
     for (const kind of rowKinds) {
       const meters = this.#sampler.meters[kind];
       const { hour, day } = this.tables[kind];
@@ -138,6 +155,10 @@ export class TrendHistory {
       }
     }
   }
+}
+
+function hasAllServers({ servers }: Pick<ClusterModel, 'servers'>): boolean {
+  return [...servers.values()].every(({ presence }) => presence.kind === 'answering');
 }
 
 /** The shortest step at which the last ten minutes of all streams and consumers fit beside the rest. */

@@ -5,17 +5,17 @@ import type { ClusterModel, ConsumerSet } from '../model/cluster-model';
 import { noConsumers } from '../model/stream-consumers';
 import { storageForecast } from './forecast';
 import type { TrendHistory } from './history';
-import { growthOf, pointsOf, windowOf, type TrendWindow } from './points';
+import { growthOf, pointsOf, windowFor, windowOf, type TrendWindow } from './points';
 import { encodeSpark } from './spark';
 import {
   trendMetrics,
   type RowTrend,
+  type TimeRange,
   type Trend,
   type TrendKind,
   type TrendLine,
   type TrendMetric,
   type TrendQuery,
-  type TrendRange,
   type TrendShare,
   type TrendValues,
 } from './trend';
@@ -30,7 +30,7 @@ const trace = 0.05;
 export function trendOf(history: TrendHistory, model: ClusterModel, { kind, id, range }: TrendQuery): Trend | null {
   const { since, asOf } = history;
   if (since === null) return null;
-  const window = windowOf(history, kind, range);
+  const window = windowFor(history, { kind, id, range });
   const lines = new Map(trendMetrics[kind].map((metric) => [metric, lineOf(history, kind, id, metric, window)]));
   const total = lines.get(kind === 'cluster' ? 'rate' : 'unprocessed');
   const servers = [...model.servers.values()].filter(({ name }) => kind === 'cluster' || name === id);
@@ -39,7 +39,8 @@ export function trendOf(history: TrendHistory, model: ClusterModel, { kind, id, 
     asOf,
     from: localMs(window.from),
     step: window.step,
-    isRecentOnly: !history.tables[kind].day.has(id) && history.tables[kind].minutes.has(id),
+    isRecentOnly:
+      !window.sources.includes('weeks') && !history.tables[kind].day.has(id) && history.tables[kind].minutes.has(id),
     lines: Object.fromEntries(lines),
     shares: total === undefined ? [] : sharesOf(partsOf(history, model, { kind, id }, window), total),
     forecast:
@@ -47,13 +48,19 @@ export function trendOf(history: TrendHistory, model: ClusterModel, { kind, id, 
   };
 }
 
-export function rowTrendOf(history: TrendHistory, kind: TrendKind, id: string, range: TrendRange): RowTrend {
+export function rowTrendOf(history: TrendHistory, kind: TrendKind, id: string, range: TimeRange): RowTrend {
   const recent = windowOf(history, kind, 'minutes');
   const growing = pointsOf(history, kind, id, kind === 'consumer' ? 'unprocessed' : 'storage', recent);
   const drawn =
     kind === 'consumer' && range === 'minutes'
       ? growing
-      : pointsOf(history, kind, id, kind === 'consumer' ? 'unprocessed' : 'rate', windowOf(history, kind, range));
+      : pointsOf(
+          history,
+          kind,
+          id,
+          kind === 'consumer' ? 'unprocessed' : 'rate',
+          windowFor(history, { kind, id, range }),
+        );
   return {
     id,
     rate: history.tables[kind].minutes.latest(id, 'rate'),

@@ -1,3 +1,4 @@
+import type { Period } from '../../../lib/period';
 import type { DurationMs } from '../../base/time';
 import type { TrendMetric } from './trend';
 
@@ -190,6 +191,31 @@ export class TrendTable {
     }
   }
 
+  /** The longest step at which anything is known of a subject in a period; `null` if nothing is. */
+  stepIn(id: string, period: Period): DurationMs | null {
+    const [place, width] = [this.#places.get(id), this.#metrics.length];
+    if (place === undefined) return null;
+    const isKnown = ({ values }: Frame) => !values.subarray(place * width, (place + 1) * width).every(Number.isNaN);
+    const steps = this.#framesIn(period)
+      .filter(isKnown)
+      .map(({ step }) => step);
+    return steps.length === 0 ? null : Math.max(...steps);
+  }
+
+  /** Each subject's values over a period, merged into one. */
+  *meansIn(ids: Iterable<string>, period: Period): Generator<readonly [string, readonly number[]]> {
+    const frames = this.#framesIn(period);
+    for (const id of ids) {
+      const place = this.#places.get(id);
+      if (place === undefined) continue;
+      yield [id, this.#isPeak.map((isPeak, offset) => mergedAt(frames, place * this.#metrics.length + offset, isPeak))];
+    }
+  }
+
+  #framesIn({ from, to }: Period): readonly Frame[] {
+    return this.#frames.filter(({ at, step }) => at < to && at + step > from);
+  }
+
   /** Puts the frames of an earlier run before this run's. Where both have the same time, the earlier run's stays. */
   restore({ ids, frames }: SavedTable, now: number): void {
     this.#now = now;
@@ -199,7 +225,9 @@ export class TrendTable {
     if (last === undefined) return;
     const places = ids.map((id) => (id === null ? null : this.#placeOf(id)));
     const earlier = kept.map((frame) => {
-      const values = this.#unknowns(this.#ids.length);
+      // A frame from when there were few subjects stays small.
+      const used = places.slice(0, frame.values.length / width);
+      const values = this.#unknowns(used.reduce<number>((size, place) => Math.max(size, (place ?? 0) + 1), 0));
       for (const [index, value] of frame.values.entries()) {
         const place = places[Math.floor(index / width)] ?? null;
         if (place !== null) values[place * width + (index % width)] = value;
@@ -240,4 +268,15 @@ export class TrendTable {
     grown.set(values);
     return grown;
   }
+}
+
+function mergedAt(frames: readonly Frame[], index: number, isPeak: boolean): number {
+  let [merged, count] = [0, 0];
+  for (const { values } of frames) {
+    const value = values[index] ?? NaN;
+    if (Number.isNaN(value)) continue;
+    count += 1;
+    merged = isPeak ? Math.max(merged, value) : merged + (value - merged) / count;
+  }
+  return count === 0 ? NaN : merged;
 }

@@ -1,5 +1,7 @@
+import type { Period } from '../../../lib/period';
 import type { ServerName } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
+import { historyLength } from '../model/history-query';
 
 /**
  * What is recorded for each kind of subject. `rate`: messages per second stored, or delivered by a consumer; a server
@@ -17,8 +19,13 @@ export const trendKinds = ['cluster', 'account', 'server', 'stream', 'consumer']
 export type TrendKind = (typeof trendKinds)[number];
 export type TrendMetric = (typeof trendMetrics)[TrendKind][number];
 
-export const trendRanges = ['minutes', 'hour', 'day'] as const;
+/** These get every sample. */
+export const sampledRanges = ['minutes', 'hour', 'day'] as const;
+export const trendRanges = [...sampledRanges, 'weeks'] as const;
 export type TrendRange = (typeof trendRanges)[number];
+
+/** A length of time up to now, or a fixed period. */
+export type TimeRange = TrendRange | Period;
 
 const minute = 60_000;
 
@@ -27,13 +34,18 @@ export const trendSpans: Readonly<Record<TrendRange, { readonly length: Duration
   minutes: { length: 10 * minute, step: 5000 },
   hour: { length: 60 * minute, step: 15_000 },
   day: { length: 24 * 60 * minute, step: 5 * minute },
+  weeks: { length: historyLength, step: 15 * minute },
 };
+
+export function periodOfRange(range: TimeRange, now: number): Period {
+  return typeof range === 'string' ? { from: now - trendSpans[range].length, to: now } : range;
+}
 
 /** Selects a history. `id`: an account id, a server name, a stream or consumer key; empty for the cluster. */
 export interface TrendQuery {
   readonly kind: TrendKind;
   readonly id: string;
-  readonly range: TrendRange;
+  readonly range: TimeRange;
 }
 
 /** Points at equal distances. `null`: unknown. */
@@ -61,7 +73,7 @@ export interface Trend {
   /** The first point stands for the time from `from` to `from + step`. */
   readonly from: LocalMs;
   readonly step: DurationMs;
-  /** Only the last ten minutes of this subject are kept. */
+  /** Only the last ten minutes of this subject are kept at this step. */
   readonly isRecentOnly: boolean;
   readonly lines: Readonly<Partial<Record<TrendMetric, TrendLine>>>;
   /** Largest first. */
@@ -89,9 +101,18 @@ export interface RowTrend {
 
 /** The history once it is no longer updated: the past stays, the present is unknown. */
 export function toStaleTrend(trend: Trend): Trend {
-  const past = <Line extends TrendLine>(line: Line): Line => ({ ...line, latest: null });
+  return { ...withLatest(trend, () => null), forecast: null };
+}
+
+/** For a past period, beside which the current values would mislead. */
+export function asOfItsEnd(trend: Trend): Trend {
+  return withLatest(trend, (values) => values.at(-1) ?? null);
+}
+
+function withLatest(trend: Trend, latestOf: (values: TrendValues) => number | null): Trend {
+  const past = <Line extends TrendLine>(line: Line): Line => ({ ...line, latest: latestOf(line.values) });
   const lines = Object.fromEntries(Object.entries(trend.lines).map(([metric, line]) => [metric, past(line)]));
-  return { ...trend, lines, shares: trend.shares.map(past), forecast: null };
+  return { ...trend, lines, shares: trend.shares.map(past) };
 }
 
 export function toStaleRowTrend(row: RowTrend): RowTrend {

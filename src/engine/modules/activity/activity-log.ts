@@ -1,14 +1,15 @@
 import {
-  groupOf,
-  isRoutine,
+  eventIdOf,
   maxEntries,
+  shelfOf,
   type ActivityEvent,
   type ActivityFacts,
-  type ActivityGroup,
   type ActivityRow,
+  type ActivityShelf,
 } from '../../../domain/actions/audit/activity';
 import { deepEqual } from '../../../domain/base/equality';
 import type { DurationMs } from '../../../domain/base/time';
+import { EventArchive } from './event-archive';
 
 /** A repetition after a longer time gets an entry of its own (ms). */
 const maxRepeatGap: DurationMs = 3_600_000;
@@ -19,14 +20,15 @@ export type ActivityEntry = ActivityEvent &
 
 /** The entries of the timeline, bounded, with repetitions folded into one. */
 export class ActivityLog {
+  /** Another one once an earlier run's entries are restored. */
+  archive = new EventArchive();
   /** The latest last. */
   readonly #rows = new Map<string, ActivityRow>();
   /** The ids in each group, the latest last, with their threads. */
-  readonly #groups = new Map<ActivityGroup | 'routine', Map<string, string | null>>();
+  readonly #groups = new Map<ActivityShelf, Map<string, string | null>>();
   /** The id of each thread's latest entry. */
   readonly #threads = new Map<string, string>();
   #snapshot: ReadonlyMap<string, ActivityRow> | null = null;
-  #next = 0;
 
   /** The same map until something changes. */
   get rows(): ReadonlyMap<string, ActivityRow> {
@@ -36,9 +38,9 @@ export class ActivityLog {
   /** An entry repeats the latest one of its `thread` if the two are of the same kind. */
   add(entry: ActivityEntry, thread: string | null = null): void {
     const last = thread === null ? undefined : this.#rows.get(this.#threads.get(thread) ?? '');
-    const row = { id: this.#newId(), times: 1, since: entry.at, place: null, from: null, to: null, ...entry };
+    const row = { times: 1, since: entry.at, place: null, from: null, to: null, ...entry };
     if (last?.kind !== row.kind || Math.abs(row.at - last.at) > maxRepeatGap) {
-      this.#put(row, thread);
+      this.#put({ ...row, id: eventIdOf(row, this.#rows) }, thread);
       return;
     }
     const amount = row.amount === undefined ? {} : { amount: row.amount + (last.amount ?? 0) };
@@ -60,10 +62,14 @@ export class ActivityLog {
   }
 
   /** Puts the entries of an earlier run, oldest first, before this run's. Nothing repeats them. */
-  restore(earlier: readonly ActivityRow[]): void {
+  restore(earlier: readonly ActivityRow[], archive = new EventArchive()): void {
+    const ownArchive = this.archive;
+    this.archive = archive;
     const own = [...this.#rows.values()].map((row) => [row, this.#groupOf(row).get(row.id) ?? null] as const);
     for (const [row] of own) this.#remove(row);
-    for (const row of earlier) this.#put({ ...row, id: this.#newId() }, null);
+    // A file may have numbers for ids, which held for one run only.
+    for (const row of earlier) this.#put(row.id.includes('-') ? row : { ...row, id: eventIdOf(row, this.#rows) }, null);
+    for (const [name, { entries }] of ownArchive.shelves) for (const entry of entries) archive.shelf(name).add(entry);
     for (const [row, thread] of own) this.#put(row, thread);
   }
 
@@ -73,7 +79,9 @@ export class ActivityLog {
     if (thread !== null) this.#threads.set(thread, row.id);
     this.#snapshot = null;
     const oldest = group.size > maxEntries ? this.#rows.get(group.keys().next().value ?? '') : undefined;
-    if (oldest) this.#remove(oldest);
+    if (oldest === undefined) return;
+    this.#remove(oldest);
+    this.archive.add(oldest);
   }
 
   #remove(row: ActivityRow): void {
@@ -85,14 +93,9 @@ export class ActivityLog {
   }
 
   #groupOf(row: ActivityRow): Map<string, string | null> {
-    const name = isRoutine(row) ? 'routine' : groupOf(row);
+    const name = shelfOf(row);
     const group = this.#groups.get(name) ?? new Map<string, string | null>();
     this.#groups.set(name, group);
     return group;
-  }
-
-  #newId(): string {
-    this.#next += 1;
-    return String(this.#next);
   }
 }

@@ -11,6 +11,7 @@ import type { Advisory, Observation } from '../../../domain/replies/observation'
 import { ActivityLog } from './activity-log';
 import { assetSubject, serverSubject, threadOf, type ActivitySubject } from './activity-subject';
 import { RecentIds } from './recent-ids';
+import { StreamChanges, targetOf } from './stream-changes';
 
 const ofEvacuation: Readonly<Record<EvacuationRunState['kind'], ClusterEventKind>> = {
   running: 'evacuationBegun',
@@ -26,6 +27,7 @@ export class Activity {
   readonly log = new ActivityLog();
   /** The last leader of each group, so that an election names both leaders even after a leaderless period. */
   readonly #leaders = { metaElection: new Map<string, string>(), streamElection: new Map<string, string>() };
+  readonly #streams = new StreamChanges(this.log);
   readonly #seen = new RecentIds();
   /** The last recorded evacuation state. */
   #evacuation: Pick<EvacuationRun, 'server' | 'state'> | null = null;
@@ -81,13 +83,12 @@ export class Activity {
         this.#election('metaElection', domain, leadership, at, { subject: domain, place: { kind: 'meta', domain } });
     }
     if (next.streams !== previous?.streams) {
-      for (const [key, { group, accountName, name }] of next.streams) {
-        if (group === previous?.streams.get(key)?.group) continue;
-        const about = { subject: `${accountName}/${name}`, place: { kind: 'stream', stream: key } } as const;
-        this.#election('streamElection', key, group.leadership, at, about);
-      }
+      for (const [key, stream] of next.streams)
+        if (stream.group !== previous?.streams.get(key)?.group)
+          this.#election('streamElection', key, stream.group.leadership, at, targetOf(stream));
       this.#forgetDeleted(next.streams);
     }
+    this.#streams.compare(next, previous);
     if (next.servers === previous?.servers) return;
     for (const [name, server] of next.servers) {
       const before = previous?.servers.get(name);

@@ -5,6 +5,7 @@ import { noRows } from '../../session/engine-view';
 import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
 import { Activity } from './activity';
 import { ClientActivity } from './client-activity';
+import { EventReader } from './event-reader';
 import { FailedMessages } from './failed-messages';
 import { TenantActivity } from './tenant-activity';
 
@@ -13,6 +14,7 @@ export class ActivityModule implements EngineModule {
   readonly activity = new Activity();
   readonly failedMessages = new FailedMessages();
   readonly clients: ClientActivity;
+  readonly #reader = new EventReader(this.activity.log);
 
   constructor(private readonly context: ModuleContext) {
     const { activity, failedMessages } = this;
@@ -20,7 +22,7 @@ export class ActivityModule implements EngineModule {
   }
 
   readonly topics: TopicReaders = {
-    activity: () => this.activity.rows,
+    activity: (_, { history }) => this.#reader.select(this.activity.rows, history),
     failedMessages: (_, { stream }) => this.failedMessages.of(stream),
     advisoryCoverage: () => this.clients.coverage(),
   };
@@ -31,16 +33,22 @@ export class ActivityModule implements EngineModule {
 
   update(model: ClusterModel, previous: ClusterModel | null): void {
     this.activity.compare(model, previous);
+    this.activity.log.archive.expire(model.now);
+    this.#reader.update();
     this.clients.see(model, this.context.collector.ownConnections);
   }
 
   forTenant({ account }: TenantContext): TopicSource {
     const own = new TenantActivity(account);
+    const reader = new EventReader(this.activity.log, own);
     return {
       // Also while nobody watches, or the entries of other accounts could displace this one's unseen.
-      update: () => void own.of(this.activity.rows),
+      update: () => {
+        own.of(this.activity.rows);
+        reader.update();
+      },
       topics: {
-        activity: () => own.of(this.activity.rows),
+        activity: (_, { history }) => reader.select(own.of(this.activity.rows), history),
         failedMessages: (_, { stream }) =>
           stream && streamPlace(stream).account === account ? this.failedMessages.of(stream) : noRows,
         advisoryCoverage: () => this.clients.coverage(account),

@@ -1,13 +1,10 @@
-import {
-  groupOf,
-  maxEntries,
-  isRoutine,
-  type ActivityEvent,
-  type ActivityRow,
-} from '../../../domain/actions/audit/activity';
-import { consumerPlace, streamPlace, type AccountId } from '../../../domain/base/ids';
+import type { ActivityEvent, ActivityRow } from '../../../domain/actions/audit/activity';
+import { accountOfEntry, type EntryOutline } from '../../../domain/actions/audit/activity-filter';
+import type { AccountId } from '../../../domain/base/ids';
 import { conclaveClientName } from '../../../domain/cluster/model/client-list';
 import { groupedOnce } from '../../../lib/grouped-once';
+import { oncePer } from '../../../lib/once-per';
+import { latestOfEachShelf, type EventAudience } from './event-reader';
 
 type Rows = ReadonlyMap<string, ActivityRow>;
 
@@ -25,10 +22,8 @@ const commonKinds: readonly ActivityRow['kind'][] = [
 
 const everyone = Symbol('everyone');
 
-function audienceOf({ kind, place, account }: ActivityRow): AccountId | typeof everyone | undefined {
-  if (commonKinds.includes(kind)) return everyone;
-  if (place?.kind === 'stream') return streamPlace(place.stream).account;
-  return place?.kind === 'consumer' ? streamPlace(consumerPlace(place.consumer).stream).account : account;
+function audienceOf(row: EntryOutline): AccountId | typeof everyone | null {
+  return commonKinds.includes(row.kind) ? everyone : accountOfEntry(row);
 }
 
 const entriesFor = groupedOnce(
@@ -37,50 +32,39 @@ const entriesFor = groupedOnce(
 );
 
 /** One account's part of the timeline. An entry stays when those of other accounts displace it from the cluster's. */
-export class TenantActivity {
-  readonly #account: AccountId;
-  /** By the id in the cluster's timeline, the latest last. */
-  readonly #entries = new Map<string, { readonly source: ActivityRow; readonly row: ActivityRow }>();
+export class TenantActivity implements EventAudience {
   #source: Rows | null = null;
+  /** The cluster's entries, the latest last. */
+  #entries: Rows = new Map();
   #rows: Rows = new Map();
-  /** The cluster's ids would show how much has happened in between. */
-  #lastId = 0;
 
-  constructor(account: AccountId) {
-    this.#account = account;
-  }
+  constructor(private readonly account: AccountId) {}
+
+  readonly sees = (row: EntryOutline): boolean => [everyone, this.account].some((one) => one === audienceOf(row));
+  readonly shown = oncePer((row: ActivityRow) => tenantEntry(row, this.account));
 
   /** The same map until one of the account's entries changes. */
   of(all: Rows): Rows {
     if (all === this.#source) return this.#rows;
     this.#source = all;
-    const changed = [...entriesFor(all, everyone), ...entriesFor(all, this.#account)]
-      .filter(([, source]) => this.#entries.get(source.id)?.source !== source)
+    const changed = [...entriesFor(all, everyone), ...entriesFor(all, this.account)]
+      .filter(([, source]) => this.#entries.get(source.id) !== source)
       .sort(([a], [b]) => a - b);
     if (changed.length === 0) return this.#rows;
-    for (const [, source] of changed) {
-      const id = this.#entries.get(source.id)?.row.id ?? String((this.#lastId += 1));
-      this.#entries.delete(source.id);
-      this.#entries.set(source.id, { source, row: tenantEntry(source, id, this.#account) });
-    }
-    this.#dropOldest();
-    return (this.#rows = new Map([...this.#entries.values()].map(({ row }) => [row.id, row])));
-  }
 
-  #dropOldest(): void {
-    const counts = new Map<string, number>();
-    for (const [id, { row }] of [...this.#entries].reverse()) {
-      const group = isRoutine(row) ? 'routine' : groupOf(row);
-      const count = (counts.get(group) ?? 0) + 1;
-      counts.set(group, count);
-      if (count > maxEntries) this.#entries.delete(id);
+    const entries = new Map(this.#entries);
+    for (const [, source] of changed) {
+      entries.delete(source.id);
+      entries.set(source.id, source);
     }
+    this.#entries = latestOfEachShelf(entries);
+    return (this.#rows = new Map([...this.#entries].map(([id, source]) => [id, this.shown(source)])));
   }
 }
 
 /** Without the person, who may be one of the provider's, and without the service's own client or another account's. */
-function tenantEntry(source: ActivityRow, id: string, tenant: AccountId): ActivityRow {
-  const { at, times, since, subject, place, from, to, account, client, changes, amount, sequence } = source;
+function tenantEntry(source: ActivityRow, tenant: AccountId): ActivityRow {
+  const { id, at, times, since, subject, place, from, to, account, client, changes, amount, sequence } = source;
   return {
     ...eventOf(source),
     id,
@@ -104,6 +88,7 @@ function tenantEntry(source: ActivityRow, id: string, tenant: AccountId): Activi
 function eventOf(row: ActivityEvent): ActivityEvent {
   if (row.kind === 'action') return { kind: row.kind, action: row.action, outcome: row.outcome };
   if (row.kind === 'link') return { kind: row.kind, state: row.state };
+  if (row.kind === 'dropped') return { kind: row.kind, group: row.group };
   if (row.kind === 'flood') return { kind: row.kind, channel: row.channel };
   return row.kind === 'notRunning' ? { kind: 'notRunning' } : { kind: row.kind };
 }

@@ -126,6 +126,10 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     return this.#diagnosis.hasJudged;
   }
 
+  get findings(): readonly Finding[] {
+    return this.#diagnosis.findings;
+  }
+
   get suspected(): readonly Finding[] {
     return this.#diagnosis.suspected;
   }

@@ -1,8 +1,10 @@
 import type { LocalMs } from '../../../domain/base/time';
+import type { FindingLog } from '../../../domain/cluster/diagnosis/finding-log';
 import type { EngineModule, ModuleContext } from '../../session/module';
 import { ActivityModule } from '../activity/module';
 import { EvacuationModule } from '../evacuation/module';
-import { IncidentRecordsModule } from '../incident-records/module';
+import { FindingRecordsModule } from '../finding-records/module';
+import { IncidentRecordsModule, type IncidentRecords } from '../incident-records/module';
 import { LagModule } from '../lag/module';
 import { LeadershipsModule } from '../leaderships/module';
 import { MaintenanceModule } from '../maintenance/module';
@@ -13,7 +15,8 @@ import { TrendsModule } from '../trends/module';
 export interface SessionHistory extends Pick<ActivityModule, 'activity' | 'failedMessages'> {
   readonly since: LocalMs;
   readonly leaderships: LeadershipsModule;
-  readonly incidents: IncidentRecordsModule;
+  readonly incidents: IncidentRecords;
+  readonly findings: FindingLog;
   readonly lag: LagModule;
   readonly trends: TrendsModule;
   readonly runs: RunsModule;
@@ -32,6 +35,7 @@ export class HistoryModule implements EngineModule {
       failedMessages,
       leaderships: modules.get(LeadershipsModule),
       incidents: modules.get(IncidentRecordsModule),
+      findings: modules.get(FindingRecordsModule).log,
       lag: modules.get(LagModule),
       trends: modules.get(TrendsModule),
       runs: modules.get(RunsModule),

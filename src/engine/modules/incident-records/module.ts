@@ -1,35 +1,56 @@
 import type { IncidentRecord } from '../../../domain/cluster/incidents/incident';
-import {
-  advanceIncidents,
-  emptyIncidentLog,
-  incidentsOf,
-  type IncidentLog,
-} from '../../../domain/cluster/incidents/log';
+import { advanceIncidents, emptyIncidentLog, incidentsOf } from '../../../domain/cluster/incidents/log';
+import { selectIncident } from '../../../domain/cluster/incidents/select';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import type { EngineModule, TopicReaders, TopicSource } from '../../session/module';
+import type { HistoryQuery } from '../../../domain/cluster/model/history-query';
+import { oncePer } from '../../../lib/once-per';
+import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
+import { Reads } from '../../session/reads';
+import type { EventArchive } from '../activity/event-archive';
+import { ActivityModule } from '../activity/module';
+import { earlierOutages } from './earlier-outages';
 
-/** The cluster's incidents, from one model to the next. */
-export class IncidentRecordsModule implements EngineModule {
-  #log = emptyIncidentLog;
-  #rows: ReadonlyMap<string, IncidentRecord> = new Map();
+const none: readonly IncidentRecord[] = [];
 
-  readonly topics: TopicReaders = { incidentRecords: () => this.#rows };
+/** The incidents of a cluster or of an account, from one model to the next. */
+export class IncidentRecords implements TopicSource {
+  log = emptyIncidentLog;
+  readonly #reads = new Reads<ReadonlyMap<string, IncidentRecord>>();
+  /** An ended incident is searched once for each query, however often the open one changes. */
+  readonly #selectors = new Reads<(incident: IncidentRecord) => readonly IncidentRecord[]>();
 
-  get log(): IncidentLog {
-    return this.#log;
-  }
+  /** `earlier`: those from before the first model. */
+  constructor(private readonly earlier = () => none) {}
 
-  set log(log: IncidentLog) {
-    if (log.ended !== this.#log.ended || log.open !== this.#log.open)
-      this.#rows = new Map(incidentsOf(log).map((incident) => [String(incident.id), incident]));
-    this.#log = log;
-  }
-
-  forTenant(): TopicSource {
-    return new IncidentRecordsModule();
-  }
+  readonly topics: TopicReaders = { incidentRecords: (_, { history = {} }) => this.#select(history) };
 
   update(model: ClusterModel): void {
-    this.log = advanceIncidents(this.#log, model);
+    this.log = advanceIncidents(this.log, model);
+    this.#reads.dropUnwanted();
+    this.#selectors.dropUnwanted();
+  }
+
+  #select(query: HistoryQuery): ReadonlyMap<string, IncidentRecord> {
+    const key = JSON.stringify(query);
+    const earlier = this.earlier();
+    const select = this.#selectors.get(key, [], () => oncePer((one: IncidentRecord) => selectIncident(one, query)));
+    return this.#reads.get(key, [this.log.ended, this.log.open, earlier], () => {
+      const selected = [...earlier, ...incidentsOf(this.log)].flatMap(select);
+      return new Map(selected.map((one) => [String(one.id), one]));
+    });
+  }
+}
+
+export class IncidentRecordsModule extends IncidentRecords implements EngineModule {
+  constructor(private readonly context: ModuleContext) {
+    super();
+  }
+
+  /** An account has a model only while it is looked at. */
+  forTenant({ account }: TenantContext): TopicSource {
+    const { log } = this.context.modules.get(ActivityModule).activity;
+    const until = this.context.clock.now();
+    const earlier = oncePer<EventArchive, readonly IncidentRecord[]>(() => earlierOutages(log, account, until));
+    return new IncidentRecords(() => earlier(log.archive));
   }
 }

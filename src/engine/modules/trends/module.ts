@@ -8,12 +8,13 @@ import { TenantTrends } from './tenant-trends';
 import { TrendView } from './trend-view';
 
 export class TrendsModule implements EngineModule {
-  readonly history = new TrendHistory();
+  readonly history: TrendHistory;
   readonly topics: TopicReaders;
   readonly #balances: BalanceBook;
   readonly #view: TrendView;
 
-  constructor(private readonly context: Pick<ModuleContext, 'tenancy' | 'collector' | 'modules'>) {
+  constructor(private readonly context: Pick<ModuleContext, 'tenancy' | 'collector' | 'modules' | 'engine'>) {
+    this.history = new TrendHistory(context.engine.history !== null);
     this.#balances = context.modules.get(BalancesModule).book;
     const account = context.tenancy?.account.id;
     this.#view = account === undefined ? new TrendView(this.history, this.#balances) : this.forTenant({ account });

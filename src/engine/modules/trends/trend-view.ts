@@ -10,28 +10,7 @@ import { rowTrendOf, trendOf } from '../../../domain/cluster/trends/read';
 import type { RowTrend, Trend, TrendKind, TrendQuery } from '../../../domain/cluster/trends/trend';
 import { atMostOne, noRows } from '../../session/engine-view';
 import type { TopicReaders } from '../../session/module';
-
-/** What has been read from the history, for as long as a page asks for it. */
-class Reads<Value> {
-  readonly #reads = new Map<string, { sources: readonly unknown[]; value: Value; isWanted: boolean }>();
-
-  /** Reads again only if one of the sources has changed. */
-  get(key: string, sources: readonly unknown[], read: (known: Value | undefined) => Value): Value {
-    const known = this.#reads.get(key);
-    const isCurrent = known?.sources.every((source, index) => source === sources[index]);
-    const value = known && isCurrent ? known.value : read(known?.value);
-    this.#reads.set(key, { sources, value, isWanted: true });
-    return value;
-  }
-
-  /** Every watch asks once for each model. */
-  dropUnwanted(): void {
-    for (const [key, read] of this.#reads) {
-      if (!read.isWanted) this.#reads.delete(key);
-      read.isWanted = false;
-    }
-  }
-}
+import { Reads } from '../../session/reads';
 
 /** Rates, storage and backlog over time: their history, and the parts that are on screen. */
 export class TrendView {
@@ -61,13 +40,13 @@ export class TrendView {
   }
 
   trend(model: ClusterModel, query: TrendQuery): Trend | null {
-    const key = `${query.kind} ${query.range} ${query.id}`;
+    const key = JSON.stringify(query);
     return this.#trends.get(key, [this.history.version], () => trendOf(this.history, model, query));
   }
 
   /** The trend of each row in the list of a kind. */
   rows(model: ClusterModel, { kind, range }: TrendQuery): ReadonlyMap<string, RowTrend> {
-    return this.#rows.get(`${kind} ${range}`, [this.history.version], (known) => {
+    return this.#rows.get(JSON.stringify([kind, range]), [this.history.version], (known) => {
       const rows = new Map<string, RowTrend>();
       for (const id of idsOf(model, kind))
         rows.set(id, keepIdentity(known?.get(id), rowTrendOf(this.history, kind, id, range)));

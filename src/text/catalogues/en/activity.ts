@@ -6,6 +6,10 @@ export default {
   times: '×{{times}}',
   since: 'first seen {{time}}',
   kind: {
+    streamUnavailable: 'Stream unavailable',
+    streamAvailable: 'Stream available again',
+    streamMoved: 'Replicas changed',
+    dropped: 'Earlier events dropped',
     metaElection: 'Meta leader elected',
     streamElection: 'Stream leader elected',
     consumerElection: 'Consumer leader elected',
@@ -59,6 +63,7 @@ export default {
   filter: 'Filter events',
   group: 'Kind of event',
   groups: {
+    outages: 'Outages of streams',
     all: 'All events',
     streams: 'Streams',
     consumers: 'Consumers',
@@ -75,8 +80,6 @@ export default {
   showRoutine_one: 'Show {{count}} routine event',
   showRoutine_other: 'Show {{count}} routine events',
   hideRoutine: 'Hide routine events',
-  bound: 'The latest {{max}} entries of each kind are kept until this page is closed or reloaded.',
-  bound_service: 'The service keeps the latest {{max}} entries of each kind.',
   column: {
     time: 'Time',
     event: 'Event',
@@ -95,6 +98,9 @@ export default {
   withheldWhy:
     'The user is hidden because it may be a secret. Servers before 2.10.28 and 2.11.2 report a token in place of the user.',
   detail: {
+    after: 'after {{duration}}',
+    left: 'removed from {{servers}}',
+    joined: 'added on {{servers}}',
     purged_one: '{{count}} message',
     purged_other: '{{count}} messages',
     dropped_one: '{{count}} request dropped',
@@ -152,4 +158,9 @@ export default {
     replaced: 'This sequence now belongs to a newer message',
     replacedBody: 'The stream was deleted and created again after the failure, so the failed message is gone.',
   },
+  bound: 'Events are kept until this page is closed or reloaded.',
+  bound_service: 'The service keeps events for 14 days.',
+  cut: 'Only the latest {{max}} events of each kind are listed. For earlier ones, choose a time range, or open the activity of one stream or server.',
+  gone: 'The event of this link is no longer kept',
+  noneInRange: 'No events match in this time range',
 } as const;

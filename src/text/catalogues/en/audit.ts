@@ -105,6 +105,11 @@ export default {
     until: 'until {{time}}',
   },
   incident: {
+    effect: {
+      unavailable: 'made the stream unavailable',
+      degraded: 'the stream lacked a replica',
+      unknown: 'unknown whether it affected the stream',
+    },
     list: 'Incidents',
     showAll: 'Show all',
     showLatest: 'Show latest',

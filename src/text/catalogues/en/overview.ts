@@ -117,4 +117,5 @@ export default {
     unsure: 'The list of streams in {{accounts}} may be incomplete.',
   },
   latestIncident: 'Latest incident',
+  latestOutage: 'Latest outage',
 } as const;

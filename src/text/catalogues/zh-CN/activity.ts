@@ -5,6 +5,10 @@ export default {
   times: '×{{times}}',
   since: '首次发现于 {{time}}',
   kind: {
+    streamUnavailable: '流不可用',
+    streamAvailable: '流恢复可用',
+    streamMoved: '副本已变更',
+    dropped: '更早的事件已丢弃',
     metaElection: '元数据组选出领导者',
     streamElection: '流选出领导者',
     consumerElection: '消费者选出领导者',
@@ -58,6 +62,7 @@ export default {
   filter: '筛选事件',
   group: '事件类别',
   groups: {
+    outages: '流中断',
     all: '所有事件',
     streams: '流',
     consumers: '消费者',
@@ -73,8 +78,6 @@ export default {
   onlyRoutine: '只有常规事件',
   showRoutine_other: '显示 {{count}} 个常规事件',
   hideRoutine: '隐藏常规事件',
-  bound: '每个类别保留最近 {{max}} 条记录，直到关闭或重新加载此页面。',
-  bound_service: 'Conclave 服务为每个类别保留最近 {{max}} 条记录。',
   column: {
     time: '时间',
     event: '事件',
@@ -92,6 +95,9 @@ export default {
   withheld: '已隐藏',
   withheldWhy: '用户已隐藏，因为它可能是机密。2.10.28 和 2.11.2 之前的服务器会把令牌当作用户报告。',
   detail: {
+    after: '历时 {{duration}}',
+    left: '已从 {{servers}} 移除',
+    joined: '已添加到 {{servers}}',
     purged_other: '{{count}} 条消息',
     dropped_other: '丢弃了 {{count}} 个请求',
     sequence: '序列号 {{sequence}}',
@@ -144,4 +150,9 @@ export default {
     replaced: '此序列号现在属于一条更新的消息',
     replacedBody: '失败之后该流被删除并重新创建，失败的消息已不存在。',
   },
+  bound: '事件保留至此页面关闭或重新加载。',
+  bound_service: '服务将事件保留 14 天。',
+  cut: '每类事件仅列出最近 {{max}} 条。如需查看更早的事件，请选择时间范围，或打开单个流或服务器的活动。',
+  gone: '此链接指向的事件已不再保留',
+  noneInRange: '此时间范围内没有匹配的事件',
 } as const;

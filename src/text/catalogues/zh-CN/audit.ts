@@ -101,6 +101,7 @@ export default {
     until: '至 {{time}}',
   },
   incident: {
+    effect: { unavailable: '导致该流不可用', degraded: '该流缺少副本', unknown: '是否影响该流未知' },
     list: '故障',
     showAll: '显示全部',
     showLatest: '只显示最近',

@@ -90,4 +90,5 @@ export default {
     unsure: '{{accounts}} 的流列表可能不完整。',
   },
   latestIncident: '最近一次故障',
+  latestOutage: '最近的中断',
 } as const;

@@ -1,0 +1,127 @@
+import type { LocalMs } from '../../base/time';
+import { historyLength } from '../model/history-query';
+import type { FindingCode } from './codes';
+import { compareSeverity, type Finding, type FindingSubject } from './finding';
+import { subjectKey } from './subjects';
+
+/** The time for which one subject had one finding. */
+export interface FindingSpell extends Pick<Finding, 'code' | 'severity'> {
+  readonly subject: FindingSubject;
+  /** Only those that the title needs. */
+  readonly values: Finding['values'];
+  readonly from: LocalMs;
+  /** `null`: it lasts. */
+  readonly to: LocalMs | null;
+  /** Conclave stopped at `to`, and so did not see it end. */
+  readonly isCutShort?: true;
+}
+
+export const maxSpells = 10_000;
+
+/** The incident records tell of these. */
+const ofOutages: readonly FindingCode[] = [
+  'serverSilent',
+  'serverAbsent',
+  'serverStopped',
+  'serverUnheard',
+  'serverLeaving',
+  'metaNoQuorum',
+  'metaLeaderless',
+  'metaOneShort',
+  'streamUnreachable',
+  'streamNoQuorum',
+  'streamLeaderless',
+  'streamReduced',
+];
+
+/** The values that titles name, or that choose between two titles. */
+export const titleValues: readonly string[] = [
+  'left',
+  'share',
+  'operator',
+  'user',
+  'leader',
+  'leaders',
+  'followers',
+  'peer',
+  'routes',
+  'links',
+  'cluster',
+  'leafs',
+  'server',
+  'servers',
+  'isRejecting',
+  'lost',
+];
+
+interface OpenSpell {
+  readonly spell: FindingSpell;
+  lastSeen: LocalMs;
+}
+
+/** The problems that the rules have found, by subject. Advice and what is intended are none. */
+export class FindingLog {
+  /** Keeps its identity until a spell begins, worsens or ends. */
+  spells: readonly FindingSpell[] = [];
+  #ended: readonly FindingSpell[] = [];
+  #open = new Map<string, OpenSpell>();
+  #raised = new Set<string>();
+
+  observe(findings: readonly Finding[], allSubjects: (id: string) => readonly FindingSubject[] | null): void {
+    const problems = findings.filter(
+      ({ code, severity, intent }) => severity !== 'advice' && !intent && !ofOutages.includes(code),
+    );
+    const open = new Map<string, OpenSpell>();
+    for (const finding of problems)
+      for (const subject of (allSubjects(finding.id) ?? []).slice(0, maxSpells)) {
+        // The cluster and a meta group can have several findings of one code.
+        const key = `${finding.code} ${subject.kind === 'cluster' || subject.kind === 'meta' ? finding.id : subjectKey(subject)}`;
+        open.set(key, this.#continued(open.get(key) ?? this.#open.get(key), finding, subject));
+      }
+    const ended = [...this.#open].flatMap(([key, { spell, lastSeen }]) =>
+      open.has(key) ? [] : { ...spell, to: lastSeen },
+    );
+    const hasChanged = ended.length > 0 || [...open].some(([key, one]) => this.#open.get(key) !== one);
+    this.#open = open;
+    this.#raised = new Set(problems.map(({ id, code }) => `${code} ${id}`));
+    if (hasChanged) this.#list([...this.#ended, ...ended]);
+  }
+
+  /** Puts the spells of a run that stopped at `stoppedAt` before this run's. */
+  restore(earlier: readonly FindingSpell[], stoppedAt: LocalMs): void {
+    const closed = earlier.map((one) => (one.to === null ? { ...one, to: stoppedAt, isCutShort: true as const } : one));
+    this.#list([...closed, ...this.#ended]);
+  }
+
+  #continued(known: OpenSpell | undefined, finding: Finding, subject: FindingSubject): OpenSpell {
+    const { id, code, severity, firstSeen, lastSeen } = finding;
+    if (known && compareSeverity(severity, known.spell.severity) >= 0) return Object.assign(known, { lastSeen });
+    const from = known?.spell.from ?? (this.#raised.has(`${code} ${id}`) ? lastSeen : firstSeen);
+    const values = Object.fromEntries(Object.entries(finding.values).filter(([name]) => titleValues.includes(name)));
+    return { spell: { code, severity, subject, values, from, to: null }, lastSeen };
+  }
+
+  #list(ended: readonly FindingSpell[]): void {
+    const oldest = (ended.at(-1)?.to ?? 0) - historyLength;
+    this.#ended = withinRoom(ended.filter(({ to }) => (to ?? 0) >= oldest));
+    this.spells = [...this.#ended, ...[...this.#open.values()].map(({ spell }) => spell)];
+  }
+}
+
+/** Drops the oldest of the most frequent codes, so that one failure of thousands displaces no other. */
+function withinRoom(spells: readonly FindingSpell[]): readonly FindingSpell[] {
+  if (spells.length <= maxSpells) return spells;
+  const counts = new Map<FindingCode, number>();
+  const ranked = spells.toReversed().map((spell) => {
+    const rank = (counts.get(spell.code) ?? 0) + 1;
+    counts.set(spell.code, rank);
+    return { spell, rank };
+  });
+  const kept = new Set(
+    ranked
+      .sort((a, b) => a.rank - b.rank)
+      .slice(0, maxSpells)
+      .map(({ spell }) => spell),
+  );
+  return spells.filter((spell) => kept.has(spell));
+}

@@ -1,0 +1,78 @@
+import { betweenServers } from '../../../domain/actions/audit/activity';
+import type { ServerName, StreamKey } from '../../../domain/base/ids';
+import type { LocalMs } from '../../../domain/base/time';
+import { isUnavailable } from '../../../domain/cluster/incidents/impact';
+import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
+import type { ActivityLog } from './activity-log';
+import type { ActivitySubject } from './activity-subject';
+
+interface KnownStream {
+  readonly created: StreamModel['created'];
+  /** As of the last time that it had all its replicas and no more. */
+  servers: readonly ServerName[] | null;
+  /** `unseen`: Conclave has not watched it all the time since. */
+  downSince: LocalMs | 'unseen' | null;
+}
+
+/** Lists the outages and moves of the streams that have been seen with a leader. */
+export class StreamChanges {
+  readonly #known = new Map<StreamKey, KnownStream>();
+
+  constructor(private readonly log: ActivityLog) {}
+
+  compare({ streams, link, now }: ClusterModel, previous: ClusterModel | null): void {
+    if (link !== 'live') {
+      for (const known of this.#known.values()) known.downSince &&= 'unseen';
+      return;
+    }
+    if (streams === previous?.streams) return;
+    for (const [key, stream] of streams) if (stream !== previous?.streams.get(key)) this.#see(stream, now);
+    if (this.#known.size > streams.size)
+      for (const key of this.#known.keys()) if (!streams.has(key)) this.#known.delete(key);
+  }
+
+  #see(stream: StreamModel, at: LocalMs): void {
+    const known = this.#known.get(stream.key);
+    if (isUnavailable(stream)) {
+      if (known?.downSince !== null) return;
+      known.downSince = at;
+      this.log.add({ kind: 'streamUnavailable', at, ...targetOf(stream) });
+    } else if (stream.group.leadership.kind === 'led') {
+      if (known?.downSince != null) {
+        const since = known.downSince === 'unseen' ? at : known.downSince;
+        this.log.add({ kind: 'streamAvailable', at, since, ...targetOf(stream) });
+        known.downSince = null;
+      }
+      if (known && !isCreatedAgain(known, stream)) this.#compareServers(known, stream, at);
+      else this.#known.set(stream.key, { created: stream.created, servers: settledServers(stream), downSince: null });
+    }
+  }
+
+  #compareServers(known: KnownStream, stream: StreamModel, at: LocalMs): void {
+    const [before, servers] = [known.servers, settledServers(stream)];
+    known.servers = servers ?? before;
+    if (before === null || servers === null) return;
+    const [from, to] = [onlyIn(before, servers), onlyIn(servers, before)];
+    if ((from ?? to) !== null) this.log.add({ kind: 'streamMoved', at, from, to, ...targetOf(stream) });
+  }
+}
+
+/** Replicas of one stream report times of creation that are moments apart. */
+function isCreatedAgain(known: KnownStream, { created }: StreamModel): boolean {
+  return Math.abs((known.created ?? 0) - (created ?? 0)) > 1000;
+}
+
+function settledServers({ replicas, configuredReplicas, group }: StreamModel): readonly ServerName[] | null {
+  const servers = replicas.map(({ server }) => server).filter((server) => server !== null);
+  const isSettled =
+    group.desired === null && replicas.length === configuredReplicas && servers.length === replicas.length;
+  return isSettled ? servers : null;
+}
+
+function onlyIn(servers: readonly ServerName[], others: readonly ServerName[]): string | null {
+  return servers.filter((server) => !others.includes(server)).join(betweenServers) || null;
+}
+
+export function targetOf({ key, accountName, name }: StreamModel): ActivitySubject {
+  return { subject: `${accountName}/${name}`, place: { kind: 'stream', stream: key } };
+}

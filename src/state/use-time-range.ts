@@ -1,0 +1,47 @@
+import { useNavigate, useSearch } from '@tanstack/react-router';
+import { useCallback, useMemo } from 'react';
+import { sampledRanges, trendRanges, type TimeRange, type TrendRange } from '../domain/cluster/trends/trend';
+import { rangeSearch } from '../text/paths';
+import { readPeriod } from '../text/typed-period';
+import { currentTime } from '../ui/use-now';
+import { engineHome } from './engine/engine-home';
+
+/** `span` is a released name of `range`. */
+const parameters = ['range', 'span', 'from', 'to'];
+
+/** The time range in the address. `null`: it has none, or one that cannot be read. */
+export function useChosenRange(): TimeRange | null {
+  const text = useSearch({
+    strict: false,
+    select: (search: Readonly<Record<string, string>>) => parameters.map((name) => search[name]).join('\n'),
+  });
+  return useMemo(() => {
+    const [range, span, from = '', to = ''] = text.split('\n');
+    const period = readPeriod(from, to, currentTime());
+    return period.ok ? period.value : (trendRanges.find((one) => one === (range || span)) ?? null);
+  }, [text]);
+}
+
+interface RangeControl<Range> {
+  readonly range: Range;
+  readonly presets: readonly TrendRange[];
+  readonly onRange: (range: TimeRange | null) => void;
+}
+
+/** That range, and what a control needs to change it. */
+export function useTimeRange<Usual extends TrendRange | null>(usual: Usual): RangeControl<TimeRange | Usual> {
+  const navigate = useNavigate();
+  const onRange = useCallback(
+    (next: TimeRange | null) => {
+      const search = (before: object) => ({ ...before, span: '', ...rangeSearch(next) });
+      // Back undoes a zoom.
+      void navigate({ to: '.', search, replace: next === null || typeof next === 'string', resetScroll: false });
+    },
+    [navigate],
+  );
+  return {
+    range: useChosenRange() ?? usual,
+    onRange,
+    presets: engineHome() === 'service' ? trendRanges : sampledRanges,
+  };
+}
