@@ -121,6 +121,7 @@ export const inventory = {
   'varz.websocketOrigins': null,
   // Conclave's own words.
   'certificates.block': null,
+  'listeners.name': null,
   'undecodable.reason': null,
   'undecodable.what': null,
 } satisfies Record<FreeTexts<Replies>, Field | null>;

@@ -148,6 +148,7 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     refresh: request('refresh'),
     accountAccess: request('accountAccess', null, account),
     clients: request('clients', { state: 'open', server: null, account, subject: null }, '127.0.0.1'),
+    rawReply: request('rawReply', { server: 'n1', request: 'VARZ' }),
     mappings: request('mappings', { account }, account),
     accounts: request('accounts', null, account),
     'query:consumerDetail': query('consumerDetail', { consumer }),

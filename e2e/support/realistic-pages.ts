@@ -25,6 +25,7 @@ export function realisticPages([server]: readonly string[] = realisticServers) {
     balance: ['placement?view=balance', row],
     lag: ['lag', 'h1'],
     zones: ['placement?view=zones', 'h1'],
+    report: ['report', '[data-testid="report-item"]'],
     activity: ['activity', '[role="grid"]'],
     'topology-matrix': ['topology?view=matrix', 'h1'],
   } as const;

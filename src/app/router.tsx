@@ -77,6 +77,7 @@ export function makeRouter(Root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/accounts/$account', ({ account }) => <pages.AccountPage account={account} />),
     at('/c/$cluster/access', aboutCluster(pages.AccessPage, { isForAccount: true })),
     at('/c/$cluster/activity', () => <pages.ActivityPage />),
+    at('/c/$cluster/report', () => <pages.ReportPage />),
     at('/c/$cluster/walls', aboutCluster(Walls)),
     at('/c/$cluster/streaming', aboutCluster(Streaming)),
     at('/c/$cluster/topology', aboutCluster(pages.TopologyPage)),

@@ -21,6 +21,7 @@ export const BucketsPage = screen(async () => (await import('../pages/buckets/bu
 export const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
 export const ConsumersPage = screen(async () => (await import('../pages/consumers/consumers-page')).ConsumersPage);
 export const ExpectedPage = screen(async () => (await import('../pages/expected/expected-page')).ExpectedPage);
+export const ReportPage = screen(async () => (await import('../pages/report/report-page')).ReportPage);
 export const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);
 export const StreamingPage = screen(async () => {
   const [page] = await Promise.all([import('../pages/streaming/streaming-page'), loadStreamingMessages()]);

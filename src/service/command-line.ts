@@ -19,6 +19,7 @@ export const usage = `Serves the Conclave console for NATS clusters, by default 
   conclave --server n1 --monitor n1,n2,n3       the whole cluster without a system user
   conclave open --context prod                  print another one-time address
   conclave check --context prod                 print the verdict and the findings
+  conclave report --context prod -o prod.html   is it fit for production?
   conclave maintenance begin|end|cancel SERVER  wait until it is safe to stop, or has caught up
   conclave verify STREAM... --context app       compare the messages of a stream's replicas
   conclave state [adopt ID] --context prod      find the state from before a rebuild; stop the service first
@@ -56,12 +57,17 @@ NATS Streaming, to watch it and move it to JetStream (docs/operate/service.md):
 Checks and maintenance (docs/operate/automation.md). "check" exits with 0 good, 1 warning, 2 critical, 3 unknown;
 "maintenance" with 0 done, 2 refused, 3 timed out:
   --service URL           the running service, with its token in --token-file FILE or CONCLAVE_TOKEN
-  --timeout TIME          default 45s for check, 15m for maintenance
+  --timeout TIME          default 45s for check, 90s for report, 15m for maintenance
   --json                  check: print JSON
   --accept STREAM         begin: this stream, or ACCOUNT/STREAM, and its consumers may stop; repeatable
   --accept-all            begin: whatever needs the server may stop
   --accept-elections      begin: leaders that cannot be moved may stay
   --for TIME              begin: how long the grant and the mute last; default 1h
+
+The report (docs/use/report.md), from a connection or with --service:
+  -o, --output FILE       default: standard output. HTML, or JSON with --json or for a name that ends in .json
+  --replace-names         replace names and addresses, for an outside reader
+  --for TIME              without --service: watch this long first; the slowest items take 12m
 
 Verifying replicas; exits with 0 if equal, 2 if different, 3 if not verifiable (docs/use/verify-replicas.md):
   --move-leaders          read each replica while it leads, where no consumer can, as in a work queue
@@ -131,6 +137,8 @@ const options = {
   'accept-all': { type: 'boolean' },
   'accept-elections': { type: 'boolean' },
   for: text,
+  output: { ...text, short: 'o' },
+  'replace-names': { type: 'boolean' },
   ...accessOptions,
   help: { type: 'boolean', short: 'h' },
   version: { type: 'boolean' },
@@ -156,6 +164,7 @@ export interface CommandLine {
     | 'serve'
     | 'open'
     | 'check'
+    | 'report'
     | MaintenanceCommand
     | PeopleCommand
     | HeadersCommand
@@ -167,9 +176,11 @@ export interface CommandLine {
 
 const ownOptions: readonly { names: readonly (keyof ServiceFlags)[]; commands: readonly string[] }[] = [
   { names: ['rate', 'move-leaders'], commands: ['verify'] },
-  { names: ['service', 'timeout'], commands: ['check', 'maintenance'] },
-  { names: ['json'], commands: ['check'] },
-  { names: ['accept', 'accept-all', 'accept-elections', 'for'], commands: ['maintenance'] },
+  { names: ['service', 'timeout'], commands: ['check', 'report', 'maintenance'] },
+  { names: ['json'], commands: ['check', 'report'] },
+  { names: ['output', 'replace-names'], commands: ['report'] },
+  { names: ['for'], commands: ['maintenance', 'report'] },
+  { names: ['accept', 'accept-all', 'accept-elections'], commands: ['maintenance'] },
 ];
 
 const seeHelp = 'Run "conclave --help" for the options.';
@@ -231,11 +242,11 @@ function readCommand(words: readonly string[], flags: ServiceFlags): Result<Comm
       : err({ problem: '"conclave verify" takes the names of streams.', next: seeHelp });
   const named = readPeopleCommand(words) ?? readHeadersCommand(words) ?? readStateCommand(words);
   if (named !== null) return named;
-  if (words.length === 1 && (kind === 'open' || kind === 'check')) return ok(kind);
+  if (words.length === 1 && (kind === 'open' || kind === 'check' || kind === 'report')) return ok(kind);
   if (words.length > 0)
     return err({
       problem:
-        'The commands are "open", "check", "maintenance", "verify", "user", "token", "state" and "headers". Name a context with --context.',
+        'The commands are "open", "check", "report", "maintenance", "verify", "user", "token", "state" and "headers". Name a context with --context.',
       next: seeHelp,
     });
   if ((flags.role ?? flags.name ?? flags.account) === undefined) return ok('serve');

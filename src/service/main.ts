@@ -16,6 +16,7 @@ import { runMaintenanceCommand } from './maintenance/maintenance-command';
 import { keepHeapSmall } from './memory';
 import { openAddress, openCommand, stateFolderOf } from './open-address';
 import { readSetup } from './read-setup';
+import { runReportCommand } from './report/report-command';
 import { ignoreReloadSignals, stopSignals } from './signals';
 import { startService, type RunningService } from './start-service';
 import { runStateCommand } from './state-command';
@@ -53,6 +54,7 @@ async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
   if (command === 'serve') return serve(line);
   if (command === 'open') return openAddress(flags, process.env);
   if (command === 'check') return runTask((context) => runCheckCommand(flags, context).then(ok));
+  if (command === 'report') return runTask((context) => runReportCommand(flags, context));
   if (command.kind === 'maintenance') return runTask((context) => runMaintenanceCommand(command, flags, context));
   if (command.kind === 'verify') return runTask((context) => runVerifyCommand(command.streams, flags, context));
   if (command.kind === 'headers') return printHeaders(command, flags.config ?? [], terminal.warn);

@@ -1,14 +1,22 @@
+import { once } from 'node:events';
 import { createCommands } from '../commands/create-commands';
+import type { DurationMs } from '../domain/base/time';
 import type { EngineDeps } from '../engine/deps';
+import type { SessionHolder } from '../engine/session/session-holder';
 import { memoryAuditStore } from '../engine/storage/audit-store';
 import { memoryDocumentStore } from '../engine/storage/document-store';
 import { memoryInventoryStore } from '../engine/storage/inventory-store';
 import { memoryKnownClusterStore } from '../engine/storage/known-cluster-store';
 import { systemClock } from '../engine/system-clock';
+import { err, type Result } from '../lib/result';
+import { sleep } from '../lib/waiting';
 import { ClusterSession } from './cluster-session';
-import type { ClusterSetup } from './clusters/read-clusters';
+import { readClusters, type ClusterSetup } from './clusters/read-clusters';
+import type { ServiceFlags } from './command-line';
+import type { StartFailure } from './failure';
 import { Monitoring } from './monitoring/monitoring';
 import { serviceTransport } from './nats/service-transport';
+import type { TaskContext } from './task';
 import type { Terminal } from './terminal';
 
 /** The session of one command. It stores nothing, so it can run beside a service. */
@@ -32,4 +40,31 @@ export function passingSession(setup: ClusterSetup, output: Terminal): ClusterSe
     commands: () => Promise.resolve(createCommands),
   };
   return new ClusterSession(engine, { ...setup, monitoring, terminal, onConnected: () => Promise.resolve() });
+}
+
+/** Connects to the one cluster that the flags name, for as long as `look` takes. */
+export async function lookAtCluster<Value>(
+  command: string,
+  flags: ServiceFlags,
+  { env, terminal, signal }: TaskContext,
+  look: (holder: SessionHolder) => Promise<Result<Value, StartFailure>>,
+): Promise<Result<Value, StartFailure>> {
+  const clusters = readClusters(flags, env, terminal);
+  if (!clusters.ok) return clusters;
+  const [setup, another] = clusters.value;
+  if (another !== undefined)
+    return err({ problem: `"conclave ${command}" takes one cluster.`, next: 'Run it for each context.' });
+  const session = passingSession(setup, terminal);
+  try {
+    const started = await Promise.race([session.start(), once(signal, 'abort').then(() => null)]);
+    return started?.ok === false ? err(session.explain(started.error)) : await look(session.holder);
+  } finally {
+    session.stop();
+  }
+}
+
+const lookEvery: DurationMs = 100;
+
+export async function untilJudged(holder: SessionHolder, signal: AbortSignal): Promise<void> {
+  while (holder.view?.hasJudged !== true && !signal.aborted) await sleep(holder.engine.clock, lookEvery);
 }

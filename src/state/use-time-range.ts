@@ -5,6 +5,7 @@ import { rangeSearch } from '../text/paths';
 import { readPeriod } from '../text/typed-period';
 import { currentTime } from '../ui/use-now';
 import { engineHome } from './engine/engine-home';
+import { useFrame } from './frame';
 
 /** `span` is a released name of `range`. */
 const parameters = ['range', 'span', 'from', 'to'];
@@ -31,13 +32,19 @@ interface RangeControl<Range> {
 /** That range, and what a control needs to change it. */
 export function useTimeRange<Usual extends TrendRange | null>(usual: Usual): RangeControl<TimeRange | Usual> {
   const navigate = useNavigate();
+  const isFramed = useFrame() !== null;
   const onRange = useCallback(
     (next: TimeRange | null) => {
       const search = (before: object) => ({ ...before, span: '', ...rangeSearch(next) });
-      // Back undoes a zoom.
-      void navigate({ to: '.', search, replace: next === null || typeof next === 'string', resetScroll: false });
+      // Back undoes a zoom, except in a frame, whose history is its host's.
+      void navigate({
+        to: '.',
+        search,
+        replace: isFramed || next === null || typeof next === 'string',
+        resetScroll: false,
+      });
     },
-    [navigate],
+    [navigate, isFramed],
   );
   return {
     range: useChosenRange() ?? usual,

@@ -32,6 +32,7 @@ export const paths = {
   account: (cluster: string, account: AccountId, search?: Search) => place(cluster, ['accounts', account], search),
   access: (cluster: string, search?: Search) => place(cluster, ['access'], search),
   activity: (cluster: string, search?: Search) => place(cluster, ['activity'], search),
+  report: (cluster: string) => place(cluster, ['report']),
   walls: (cluster: string) => place(cluster, ['walls']),
   streaming: (cluster: string, search?: Search) => place(cluster, ['streaming'], search),
   /** The activity of one stream, consumer or server. */

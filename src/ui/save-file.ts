@@ -4,23 +4,22 @@ import { pageSubject } from './page-subject';
 /** How long a browser may take to start the download, in ms. */
 const revokeDelayMs = 30_000;
 
-/** Saves a file through the browser. */
-export function saveFile(content: Blob, name: string): void {
+/** Saves a file through the browser. `subject` goes before its name. */
+export function saveFile(content: Blob, name: string, subject = pageSubject()): void {
   const address = URL.createObjectURL(content);
-  saveFromLink(address, name);
+  saveFromLink(address, name, subject);
   setTimeout(() => URL.revokeObjectURL(address), revokeDelayMs);
 }
 
 /** Lets the browser fetch and save a file. */
-export function saveFromLink(address: string, name: string): void {
+export function saveFromLink(address: string, name: string, subject = pageSubject()): void {
   const link = document.createElement('a');
   link.href = address;
-  link.download = savedName(name);
+  link.download = savedName(name, subject);
   link.click();
 }
 
 /** What a file is called once it is saved. */
-export function savedName(name: string): string {
-  const subject = pageSubject();
+export function savedName(name: string, subject = pageSubject()): string {
   return fileName(subject === null ? name : `${subject}-${name}`);
 }

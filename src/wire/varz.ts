@@ -54,6 +54,8 @@ export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {
     stalledClients: optional(data, 'stalled_clients', counter, null),
     diskWait: optional(optional(data, 'disk_io_wait_stats', fields, {}), 'wait_time', nanoseconds, null),
     certificates: certificates(data),
+    requiresAuth: optional(data, 'auth_required', flag, false),
+    listeners: openListeners(data),
     expiringOperators: rows(data, 'trusted_operators_claim', operator).filter(({ expires }) => expires > 0),
     syncInterval,
     settings: new Map([
@@ -84,12 +86,31 @@ function operator(value: unknown): VarzReply['expiringOperators'][number] {
 /** The key in the reply, by the name of the block. */
 const listeners = { cluster: 'cluster', gateway: 'gateway', leafnodes: 'leaf', mqtt: 'mqtt', websocket: 'websocket' };
 
+function listenerBlocks(data: ReplyFields): readonly (readonly [string, ReplyFields])[] {
+  return Object.entries(listeners).map(([name, key]) => [name, optional(data, key, fields, {})]);
+}
+
 function certificates(data: ReplyFields): VarzReply['certificates'] {
-  const blocks = Object.entries(listeners).map(([name, key]) => [name, optional(data, key, fields, {})] as const);
-  return [['tls', data] as const, ...blocks].flatMap(([name, listener]) => {
+  return [['tls', data] as const, ...listenerBlocks(data)].flatMap(([name, listener]) => {
     const notAfter = optional(listener, 'tls_cert_not_after', timeOrNull, null);
     return notAfter === null ? [] : [{ block: name, notAfter }];
   });
+}
+
+function openListeners(data: ReplyFields): VarzReply['listeners'] {
+  const open = listenerBlocks(data).filter(([, listener]) => 'port' in listener || 'cluster_port' in listener);
+  return [['client', data] as const, ...open].map(([name, listener]) => ({
+    name,
+    requiresTls: requiresTls(name, listener, certificates(data)),
+    hasOtherSignIn: ['tls_verify', 'tls_map', 'jwt_cookie'].some((key) => listener[key]),
+    hasNoAuthUser: Boolean(listener['no_auth_user']),
+  }));
+}
+
+/** MQTT has no flag for it, so it shows only on servers that report their certificates. */
+function requiresTls(name: string, listener: ReplyFields, loaded: VarzReply['certificates']): boolean | null {
+  if (name === 'mqtt') return loaded.length === 0 ? null : loaded.some((one) => one.block === name);
+  return name === 'websocket' ? listener['no_tls'] !== true : listener['tls_required'] === true;
 }
 
 /** The numbers and flags of a block of settings. */

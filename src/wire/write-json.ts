@@ -2,7 +2,7 @@ import { mark } from './json';
 
 const markedInteger = new RegExp(`"${mark}(-?\\d+)"`, 'g');
 
-/** Serialises what `parseJson` read, with the original integers. In a separate module because the read-only engine does not need it. */
-export function writeJson(value: unknown): string {
-  return JSON.stringify(value).replaceAll(markedInteger, '$1');
+/** Serialises what `parseJson` read, with the original integers. */
+export function writeJson(value: unknown, indent = 0): string {
+  return JSON.stringify(value, null, indent).replaceAll(markedInteger, '$1');
 }

@@ -3,6 +3,7 @@ import {
   Boxes,
   Braces,
   ChartLine,
+  ClipboardCheck,
   FlaskConical,
   History,
   Grid3x3,
@@ -33,6 +34,7 @@ export type Screen =
   | 'lag'
   | 'topology'
   | 'activity'
+  | 'report'
   | 'clients'
   | 'accounts'
   | 'what-if'
@@ -88,6 +90,7 @@ export const navGroups: readonly (readonly NavItem[])[] = [
   ],
   [
     { screen: 'activity', key: 'a', icon: History, href: paths.activity },
+    { screen: 'report', key: 'f', icon: ClipboardCheck, href: paths.report },
     { screen: 'walls', key: 'd', icon: Monitor, href: paths.walls },
     { screen: 'streaming', key: 'y', icon: RadioTower, href: paths.streaming },
   ],

@@ -52,6 +52,7 @@ export function taskEntries(t: Translate, cluster: string, screens: OfferedScree
     ['zones', 'placement', paths.placement(cluster, { view: 'zones' })],
     ['removeServer', 'meta', paths.meta(cluster)],
     ['advice', 'overview', `${paths.overview(cluster)}?open=advice`],
+    ['readiness', 'report', paths.report(cluster)],
     ['incidents', 'activity', paths.activity(cluster)],
   ] as const;
   return tasks

@@ -11,6 +11,7 @@ import {
   type WithdrawIntentRequest,
 } from '../../domain/cluster/diagnosis/incident';
 import type { FindingIntent } from '../../domain/cluster/diagnosis/intent';
+import type { Readiness } from '../../domain/cluster/diagnosis/readiness/readiness';
 import type { Loss } from '../../domain/cluster/losses/loss';
 import { ofAccount, ofCluster } from '../access';
 import { byKind, list, localTime, server, shape, text, whole } from '../arguments/fields';
@@ -22,6 +23,8 @@ const decisions = { acknowledged: 'incidentAcknowledge', muted: 'incidentMute', 
 export const diagnosisContract = {
   /** What is wrong now or was just resolved, one row for each cause. Includes advice. */
   'watch:incidents': topic<Incident>(ofAccount('wall', 'read')),
+  /** One row: the items of the report. */
+  'watch:readiness': topic<Readiness>(ofAccount('viewer', 'read')),
   'watch:losses': topic<Loss>(ofAccount('viewer', 'read')),
   'watch:intents': topic<FindingIntent>(ofCluster('viewer')),
   /** Acknowledges, mutes or accepts an incident, or marks a finding as intended. */

@@ -5,7 +5,7 @@ import { conclaveClientName, type ClientList, type ClientQuery } from '../../dom
 import type { PollFailure } from '../../domain/cluster/model/server-poll';
 import type { AccountMappings } from '../../domain/replies/accounts';
 import { mapValue, type Result } from '../../lib/result';
-import { ofAccount } from '../access';
+import { ofAccount, ofCluster } from '../access';
 import { account, server, shape, text } from '../arguments/fields';
 import { operation, typed } from '../declare';
 import { tenantLimits } from '../limits';
@@ -28,6 +28,13 @@ export const usageContract = {
       args: (query, own) => ({ ...query, account: own }),
       value: (poll, own) => mapValue(poll, (list) => ownClients(list, own)),
     },
+  }),
+  /** Not for frames: it has the addresses, paths and settings that the model leaves out. */
+  rawReply: operation({
+    access: ofCluster('viewer'),
+    args: v.object({ server, request: v.picklist(['JSZ', 'VARZ']) }),
+    value: typed<Result<string, PollFailure>>(),
+    audit: 'readsOnly',
   }),
   mappings: operation({
     access: ofAccount('viewer', 'read'),

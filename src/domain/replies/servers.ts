@@ -43,6 +43,10 @@ export interface VarzReply {
   readonly diskWait: DurationMs | null;
   /** One for each listener with TLS; from 2.11.12 and 2.12.4. `block`: its name in the configuration file. */
   readonly certificates: readonly { readonly block: string; readonly notAfter: ServerMs }[];
+  /** It has users of any kind, which does not rule out a `no_auth_user`. */
+  readonly requiresAuth: boolean;
+  /** The ports that it listens on, but for the monitoring port. */
+  readonly listeners: readonly ListenerFacts[];
   /** The trusted operators whose JWTs have an expiry. */
   readonly expiringOperators: readonly { readonly name: string; readonly expires: ServerMs }[];
   /** `sync_interval`; `null` without JetStream, and before 2.10. */
@@ -202,4 +206,15 @@ export interface SubjectPermissions {
   /** `null`: everything that is not denied. */
   readonly allow: readonly string[] | null;
   readonly deny: readonly string[];
+}
+
+export interface ListenerFacts {
+  /** Its block in the configuration file, or `client` for the main port. */
+  readonly name: string;
+  /** `null`: not reported. */
+  readonly requiresTls: boolean | null;
+  /** It signs clients in by a certificate or a cookie, so that they need to send no credentials. */
+  readonly hasOtherSignIn: boolean;
+  /** Reported for WebSocket and MQTT only. */
+  readonly hasNoAuthUser: boolean;
 }

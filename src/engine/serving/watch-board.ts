@@ -37,6 +37,7 @@ const order: readonly TopicName[] = [
   'expectedAssets',
   'losses',
   'intents',
+  'readiness',
   'rowTrends',
 ];
 /** Topics that are still sent to a hidden page. */

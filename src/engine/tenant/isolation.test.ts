@@ -62,6 +62,7 @@ const isTrend: Record<TopicName, boolean> = {
   ...{ cluster: false, servers: false, streams: false, firstStreams: false, consumers: false, consumerList: false },
   ...{ consumersBehind: false, trend: true, rowTrends: true, activity: false, advisoryCoverage: false },
   losses: false,
+  readiness: false,
   findingRecords: false,
   balances: false,
   intents: false,

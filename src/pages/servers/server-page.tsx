@@ -8,6 +8,7 @@ import { useStreams } from '../../state/cluster/use-streams';
 import { useTrendCharts } from '../../state/cluster/use-trend-charts';
 import { useRowTrends } from '../../state/cluster/use-trends';
 import { useFlows } from '../../state/flows';
+import { useMay } from '../../state/sign-in/use-person';
 import { useTenant } from '../../state/sign-in/use-tenant';
 import { useClusterKey } from '../../state/use-page-search';
 import { useChosenRange } from '../../state/use-time-range';
@@ -34,6 +35,7 @@ import { Quantity } from '../../widgets/quantity';
 import { ServerMuteNotice } from '../../widgets/server-mute';
 import { StreamTable } from '../../widgets/stream-table';
 import { TrendPanel } from '../../widgets/trends/trend-chart';
+import { RawReplies } from './raw-replies';
 import { ServerClients } from './server-clients';
 import { HealthReasons, ServerHealthStatus } from './server-health';
 import { Usage } from './usage';
@@ -113,6 +115,7 @@ function Workings({ server }: { readonly server: ServerModel }) {
   const metas = useCluster()?.metas ?? [];
   const isAlone =
     server.domain !== '' && server.totals !== null && !metas.some(({ domain }) => domain === server.domain);
+  const mayReadRaw = useMay('rawReply');
   const counted = comparableRateKind([server]);
   const old = isResponding ? undefined : 'hatched text-text-2';
   return (
@@ -147,6 +150,7 @@ function Workings({ server }: { readonly server: ServerModel }) {
           <KeyValues items={loadFacts(t, server)} />
         </Panel>
       </div>
+      {mayReadRaw && <RawReplies server={server.name} />}
     </>
   );
 }

@@ -1,7 +1,9 @@
 import * as v from 'valibot';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
+import { reportDocument } from '../../text/report/report-document';
 import { incidentFor } from '../guard/conceal';
+import { reportOfView } from '../report/report-of-view';
 import { endpoint, type ApiEndpoint } from './endpoint';
 import { onePage } from './paging';
 import { consumerJson, grantJson, incidentJson, serverJson, streamJson } from './rows';
@@ -91,6 +93,14 @@ export const endpoints: ReadonlyMap<string, ApiEndpoint> = new Map(
         const complete = view.model.link === 'live' && view.hasJudged && view.cluster.problems?.unlisted === 0;
         return { ...onePage(rows, query, (one) => incidentJson(t, one)), complete };
       },
+    }),
+    '/report': endpoint({
+      method: 'GET',
+      summary: 'The report on production readiness',
+      needs: 'watch:readiness',
+      input: v.strictObject({ names: v.optional(v.picklist(['replaced'])) }),
+      output: reportDocument,
+      read: ({ t, source }, { names }) => reportOfView(t, source.view, names === 'replaced'),
     }),
     '/maintenance': endpoint({
       method: 'GET',

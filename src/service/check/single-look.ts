@@ -1,27 +1,21 @@
-import { once } from 'node:events';
 import { streamPlace } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
 import { maxFindingsPerRule } from '../../domain/cluster/diagnosis/diagnosis';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import { isLongLived } from '../../domain/cluster/model/consumer-plan';
 import { DiagnosisModule } from '../../engine/modules/diagnosis/module';
 import type { SessionHolder } from '../../engine/session/session-holder';
-import { err, ok, type Result } from '../../lib/result';
-import { sleep } from '../../lib/waiting';
+import { ok, type Result } from '../../lib/result';
 import { englishTranslator } from '../../text/english';
 import { describeFinding } from '../../text/findings/finding-text';
 import { nameList } from '../../text/name-list';
 import type { Translate } from '../../text/translator';
 import { incidentJson } from '../api/rows';
 import { verdictJson } from '../api/verdict';
-import { readClusters } from '../clusters/read-clusters';
 import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
-import { passingSession } from '../passing-session';
+import { lookAtCluster, untilJudged } from '../passing-session';
 import type { TaskContext } from '../task';
 import { checkReport, type CheckReport } from './report';
-
-const lookEvery: DurationMs = 100;
 
 const maxNamesShown = 10;
 
@@ -31,25 +25,11 @@ const needsService = [
 ];
 
 /** Connects, and watches until every rule has run. */
-export async function singleLook(
-  flags: ServiceFlags,
-  { env, terminal, signal }: TaskContext,
-): Promise<Result<CheckReport, StartFailure>> {
-  const clusters = readClusters(flags, env, terminal);
-  if (!clusters.ok) return clusters;
-  const [setup, another] = clusters.value;
-  if (another !== undefined)
-    return err({ problem: '"conclave check" takes one cluster.', next: 'Run it for each context.' });
-  const session = passingSession(setup, terminal);
-  const { holder } = session;
-  try {
-    const started = await Promise.race([session.start(), once(signal, 'abort').then(() => null)]);
-    if (started?.ok === false) return err(session.explain(started.error));
-    while (holder.view?.hasJudged !== true && !signal.aborted) await sleep(holder.engine.clock, lookEvery);
+export function singleLook(flags: ServiceFlags, task: TaskContext): Promise<Result<CheckReport, StartFailure>> {
+  return lookAtCluster('check', flags, task, async (holder) => {
+    await untilJudged(holder, task.signal);
     return ok(reportOfLook(holder));
-  } finally {
-    session.stop();
-  }
+  });
 }
 
 function reportOfLook(holder: SessionHolder): CheckReport {

@@ -49,7 +49,7 @@ function service(folder: string, start: number, cluster = 'prod') {
     incidents: new IncidentRecords(),
     findings: new FindingLog(),
     lag: new LagModule(),
-    trends: new Modules([], {} as ModuleContext).get(TrendsModule),
+    trends: new Modules([], { engine: {} } as ModuleContext).get(TrendsModule),
     runs: new RunsModule({ onChange: () => undefined }),
     maintenance: { cancel: () => Promise.resolve() },
     evacuation: {

@@ -35,6 +35,7 @@ import replace from './en/replace';
 import overview from './en/overview';
 import palette from './en/palette';
 import placement from './en/placement';
+import report from './en/report';
 import runs from './en/runs';
 import servers from './en/servers';
 import streams from './en/streams';
@@ -85,6 +86,7 @@ export const pageMessages = {
   overview,
   palette,
   placement,
+  report,
   runs,
   servers,
   streams,

@@ -15,6 +15,7 @@ import {
 import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
 import { canBeIntended, intentId, intentsCovering } from '../../../domain/cluster/diagnosis/intent';
 import { isOver, mutedServersOf } from '../../../domain/cluster/diagnosis/planned-stop';
+import type { ReadinessInput } from '../../../domain/cluster/diagnosis/readiness/readiness';
 import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import { createRules } from '../../../domain/cluster/diagnosis/rules';
 import { serverDownId } from '../../../domain/cluster/diagnosis/subjects';
@@ -40,6 +41,7 @@ import { ActivityModule } from '../activity/module';
 import { ExpectedModule } from '../expected/module';
 import { forgetBeforeRebuild } from './forget-before-rebuild';
 import { LossBook } from './loss-book';
+import { anonymousAttempts, readinessTopic } from './readiness-topic';
 import { RememberedServers } from './remembered-servers';
 import { ruleSourcesReader, type RuleSourcesReader } from './rule-sources';
 import { TenantDiagnosis } from './tenant-diagnosis';
@@ -59,6 +61,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
   readonly #rememberedServers: RememberedServers;
   readonly #readSources: RuleSourcesReader;
   readonly #diagnosis: Diagnosis;
+  readonly #attempt: ReturnType<typeof anonymousAttempts>;
 
   constructor(deps: ModuleContext) {
     this.#deps = deps;
@@ -74,6 +77,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     });
     this.#triage = new TriageBook(deps);
     this.#rememberedServers = new RememberedServers(deps, this.#triage);
+    this.#attempt = anonymousAttempts(deps);
     this.#readSources = ruleSourcesReader(deps);
     this.#diagnosis = new Diagnosis(
       isFramedTenant(deps) ? createTenantRules() : createRules(levelOf(identity())),
@@ -85,6 +89,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     incidents: () => this.incidents,
     intents: () => this.#triage.intents,
     losses: () => this.#losses.open,
+    readiness: readinessTopic(() => this.#readinessInput()),
   };
 
   readonly operations: Partial<OpHandlers> = {
@@ -148,6 +153,19 @@ export class DiagnosisModule implements EngineModule, StorageUser {
 
   allSubjects(id: string): ReturnType<Diagnosis['allSubjects']> {
     return this.#diagnosis.allSubjects(id);
+  }
+
+  #readinessInput(): ReadinessInput | null {
+    if (this.sources === null) return null;
+    return {
+      ...this.sources,
+      diagnosis: this.#diagnosis,
+      since: this.#deps.since,
+      level: levelOf(this.#deps.identity()),
+      isTenant: isFramedTenant(this.#deps),
+      hasExpectedList: this.#expected.status?.kind === 'saved',
+      attempt: this.#attempt(this.sources, this.hasJudged),
+    };
   }
 
   #apply(request: TriageRequest, by: string | null): Promise<boolean> {

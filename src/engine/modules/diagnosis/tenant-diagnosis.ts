@@ -4,12 +4,14 @@ import type { AccountSources } from '../../../domain/cluster/diagnosis/accounts/
 import { Diagnosis } from '../../../domain/cluster/diagnosis/diagnosis';
 import { countProblems, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
-import type { FailureAdvisory } from '../../../domain/cluster/diagnosis/rule-input';
+import type { ReadinessInput } from '../../../domain/cluster/diagnosis/readiness/readiness';
+import type { FailureAdvisory, RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rules';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { groupedOnce } from '../../../lib/grouped-once';
 import type { TenantContext, TopicReaders } from '../../session/module';
 import type { DiagnosisModule } from './module';
+import { readinessTopic } from './readiness-topic';
 
 const failuresIn = groupedOnce(
   (all: readonly FailureAdvisory[]) => all,
@@ -21,6 +23,7 @@ export class TenantDiagnosis {
   incidents: Incidents = new Map();
   problems: ProblemCount = countProblems([], 0);
   readonly #diagnosis: Diagnosis;
+  #input: ReadinessInput | null = null;
 
   constructor(
     private readonly tenant: TenantContext,
@@ -32,6 +35,7 @@ export class TenantDiagnosis {
 
   readonly topics: TopicReaders = {
     incidents: () => this.incidents,
+    readiness: readinessTopic(() => this.#input),
     losses: () => new Map([...this.whole.losses].filter(([, { held }]) => held.account === this.tenant.account)),
   };
 
@@ -43,7 +47,7 @@ export class TenantDiagnosis {
     const { account, facts } = this.tenant;
     const all = this.whole.sources;
     if (all === null) return;
-    this.#diagnosis.observe({
+    const sources: RuleSources = {
       ...accountSources(all, account),
       model,
       facts: facts(),
@@ -57,7 +61,18 @@ export class TenantDiagnosis {
       losses: all.losses.filter(({ held }) => held.account === account),
       unrecognised: null,
       failedMessages: failuresIn(all.failedMessages, account),
-    });
+    };
+    this.#diagnosis.observe(sources);
+    const since = this.#input?.since ?? model.now;
+    this.#input = {
+      ...sources,
+      diagnosis: this.#diagnosis,
+      since,
+      level: 'account',
+      isTenant: true,
+      hasExpectedList: false,
+      attempt: null,
+    };
     this.incidents = advanceIncidents(this.incidents, this.#diagnosis.findings, model);
     this.problems = keepIdentity(this.problems, countProblems([...this.incidents.values()], this.#diagnosis.unlisted));
   }

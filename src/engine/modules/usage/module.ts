@@ -1,10 +1,12 @@
 import { AccountsPoll, type AccountsPollDeps } from '../../../collect/polls/accounts-poll';
 import { pollClients, type ClientsPollDeps } from '../../../collect/polls/clients-poll';
 import { pollMappings } from '../../../collect/polls/mappings-poll';
+import { askServer } from '../../../collect/polls/screen-poll';
 import { PollMeter } from '../../../collect/rounds/poll-meter';
 import { StreamingFinder } from '../../../collect/streaming/finder';
 import type { AccountList } from '../../../domain/cluster/model/account-usage';
 import { ok } from '../../../lib/result';
+import { rawReply } from '../../../wire/raw-reply';
 import type { OpHandlers } from '../../serving/op-server';
 import type { EngineModule, ModuleContext } from '../../session/module';
 
@@ -47,6 +49,7 @@ export class UsageModule implements EngineModule {
 
   readonly operations: Partial<OpHandlers> = {
     clients: async (query) => ok(await this.finder.clients(query)),
+    rawReply: async ({ server, request }) => ok(await askServer(this.polls, server, rawReply(request), '')),
     mappings: async ({ account }) => ok(await pollMappings(this.polls, account)),
     accounts: async () => ok(await this.#accountsMeter.pace(() => this.#accounts.poll())),
   };

@@ -7,7 +7,7 @@ import { useAccountNames } from '../../../state/account/use-account-names';
 import { useClients } from '../../../state/cluster/use-usage';
 import { useClusterKey } from '../../../state/use-page-search';
 import { unknownText } from '../../../text/format';
-import { formatNumber, joinFacts } from '../../../text/locale';
+import { joinFacts } from '../../../text/locale';
 import { fullName } from '../../../text/name-label';
 import { paths } from '../../../text/paths';
 import { useTranslation } from '../../../ui/translate';
@@ -66,8 +66,8 @@ function Lookup({
   const names = groups.slice(0, maxNamed).map(({ name, clients }) => {
     const [first] = clients;
     const within = hasOneAccount || first.account === null ? '' : `${nameOf(first.account)} / `;
-    const times = clients.length > 1 ? ` ${t('activity:times', { times: formatNumber(clients.length) })}` : '';
-    return fullName(within + (name ?? first.user ?? addressOf(first) ?? unknownText)) + times;
+    const client = fullName(within + (name ?? first.user ?? addressOf(first) ?? unknownText));
+    return clients.length > 1 ? t('streams:route.connections', { client, connections: clients.length }) : client;
   });
   const more = groups.length > maxNamed ? [t('incidents:more', { count: groups.length - maxNamed })] : [];
   return (

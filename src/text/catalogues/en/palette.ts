@@ -19,6 +19,7 @@ export default {
   },
   /** `words`: what else people call it. */
   task: {
+    readiness: { name: 'Is it fit for production?', words: 'readiness audit checklist security tls support export' },
     balance: { name: 'Balance leaders', words: 'rebalance spread skew' },
     zones: { name: 'Zones', words: 'racks tags' },
     removeServer: { name: 'Remove a server', words: 'evict eviction decommission' },

@@ -82,4 +82,11 @@ export default {
   unknownBody: 'No server with this name has responded, and no meta group lists it.',
   all: 'All servers',
   none: 'No servers found yet.',
+  raw: {
+    title: 'Raw responses',
+    closed: 'Choose JSZ or VARZ to see the JSON that this server reports.',
+    again: 'Read again',
+    noResponse: 'The server did not respond.',
+    notPermitted: 'Conclave’s user may not request this.',
+  },
 } as const;

@@ -43,6 +43,7 @@ export default {
     topology: 'Topology',
     activity: 'Activity',
     walls: 'Walls',
+    report: 'Report',
     streaming: 'NATS Streaming',
     clients: 'Clients',
     accounts: 'Accounts',

@@ -172,6 +172,7 @@ export default {
     unknownBody: 'No responding server has a replica of this stream.',
   },
   route: {
+    connections: '{{client}} ×{{connections}}',
     title: 'Where does {{subject}} go?',
     mapping: 'Mapping',
     mapped: 'Account {{account}} maps it to {{subjects}}.',

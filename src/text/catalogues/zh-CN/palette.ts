@@ -16,6 +16,7 @@ export default {
     objects: '对象存储',
   },
   task: {
+    readiness: { name: '是否已生产就绪？', words: '审计 检查 安全 导出' },
     balance: { name: '均衡领导者', words: '平衡 倾斜' },
     zones: { name: '可用区', words: '机架 标签' },
     removeServer: { name: '移除服务器', words: '驱逐 剔除 下线' },

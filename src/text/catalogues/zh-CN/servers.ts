@@ -74,4 +74,11 @@ export default {
   unknownBody: '此名称的服务器从未响应，也不在任何元数据组中。',
   all: '所有服务器',
   none: '尚未发现服务器。',
+  raw: {
+    title: '原始响应',
+    closed: '选择 JSZ 或 VARZ 以查看此服务器报告的 JSON。',
+    again: '重新读取',
+    noResponse: '服务器未响应。',
+    notPermitted: 'Conclave 的用户无权发出此请求。',
+  },
 } as const;

@@ -40,6 +40,7 @@ export default {
     topology: '拓扑',
     activity: '活动',
     walls: '监控大屏',
+    report: '报告',
     streaming: 'NATS Streaming',
     clients: '客户端',
     accounts: '账户',

@@ -157,6 +157,7 @@ export default {
     unknownBody: '有响应的服务器上均没有此流的副本。',
   },
   route: {
+    connections: '{{client}} ×{{connections}}',
     title: '{{subject}} 会去往哪里？',
     mapping: '映射',
     mapped: '账户 {{account}} 将其映射为 {{subjects}}。',

@@ -1,0 +1,74 @@
+import { compareNames } from '../../../../lib/compare-names';
+import type { ServerName } from '../../../base/ids';
+import type { ListenerFacts, VarzReply } from '../../../replies/servers';
+import type { Severity } from '../finding';
+import type { RuleSources } from '../rule-input';
+import type { ReadinessItemId } from './items';
+
+/** What is wrong with a set-up, but is no incident, and so appears only in the report. */
+export interface SetupFlaw {
+  readonly code: 'anonymousListener' | 'anonymousAccepted' | 'noTls' | 'fewServers' | 'spaceInName';
+  readonly severity: Severity;
+  readonly servers: readonly ServerName[];
+  readonly listeners?: readonly string[];
+}
+
+/** What became of a connection without credentials. */
+export type AnonymousAttempt = 'accepted' | 'refused' | 'unclear';
+
+const forClients = ['client', 'websocket', 'mqtt'];
+
+/** By the servers' own word. They do not report a `no_auth_user` of the main port. */
+export function anonymousListeners(varz: readonly VarzReply[]): readonly SetupFlaw[] {
+  // The other listeners may have an `authorization` of their own, which is not reported either.
+  const isOpen = ({ name, hasNoAuthUser, hasOtherSignIn }: ListenerFacts, { requiresAuth }: VarzReply) =>
+    hasNoAuthUser || (name === 'client' && !requiresAuth && !hasOtherSignIn);
+  return listenerFlaw('anonymousListener', varz, isOpen);
+}
+
+/** Whether Conclave's certificate or cookie may be what admitted a connection without credentials. */
+export function hasOtherSignIn(varz: readonly VarzReply[]): boolean {
+  return varz.some(({ listeners }) => listeners.some((one) => forClients.includes(one.name) && one.hasOtherSignIn));
+}
+
+export function flawsOf(
+  id: ReadinessItemId,
+  { model, varz, links }: RuleSources,
+  attempt: AnonymousAttempt | null,
+): readonly SetupFlaw[] {
+  const replies = varz?.value ?? [];
+  if (id === 'anonymous')
+    return attempt === 'accepted'
+      ? [{ code: 'anonymousAccepted', severity: 'P2', servers: [] }]
+      : anonymousListeners(replies);
+  if (id === 'tls') return listenerFlaw('noTls', replies, ({ requiresTls }) => requiresTls === false);
+  if (id === 'redundancy') {
+    const small = [...model.metas.values()].filter(({ peers, quorum }) => peers.length > 0 && quorum.of < 3);
+    const servers = [
+      ...model.summary.alone,
+      ...small.flatMap(({ peers }) => peers.flatMap(({ server }) => server ?? [])),
+    ];
+    return servers.length === 0 ? [] : [{ code: 'fewServers', severity: 'P3', servers }];
+  }
+  if (id !== 'names') return [];
+  const spaced = [...model.servers.values(), ...(links()?.value.servers ?? [])].filter((one) =>
+    /\s/.test([one.name, one.cluster, 'domain' in one ? one.domain : ''].join()),
+  );
+  return spaced.length === 0
+    ? []
+    : [{ code: 'spaceInName', severity: 'P3', servers: [...new Set(spaced.map(({ name }) => name))] }];
+}
+
+function listenerFlaw(
+  code: SetupFlaw['code'],
+  varz: readonly VarzReply[],
+  isFlawed: (listener: ListenerFacts, server: VarzReply) => boolean,
+): readonly SetupFlaw[] {
+  const found = varz.flatMap((reply) =>
+    reply.listeners.filter((one) => isFlawed(one, reply)).map(({ name }) => ({ name, server: reply.server.name })),
+  );
+  const servers = [...new Set(found.map(({ server }) => server))].sort(compareNames);
+  return found.length === 0
+    ? []
+    : [{ code, severity: 'P2', servers, listeners: [...new Set(found.map(({ name }) => name))] }];
+}

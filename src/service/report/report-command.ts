@@ -1,0 +1,87 @@
+import { access, constants, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import type { DurationMs } from '../../domain/base/time';
+import { systemClock } from '../../engine/system-clock';
+import { err, ok, type Result } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
+import { englishTranslator } from '../../text/english';
+import { reportDocument, type ReportDocument } from '../../text/report/report-document';
+import { reportFile } from '../../text/report/report-file';
+import { reportSummary } from '../../text/report/report-items';
+import type { Translate } from '../../text/translator';
+import { serviceClient } from '../api/client';
+import type { ServiceFlags } from '../command-line';
+import type { StartFailure } from '../failure';
+import { lookAtCluster, untilJudged } from '../passing-session';
+import { errorCode } from '../state/files';
+import { durationFlag, withDeadline, type TaskContext } from '../task';
+import { reportOfView } from './report-of-view';
+
+const askEvery: DurationMs = 2000;
+
+type ReadReport = Result<ReportDocument, StartFailure>;
+
+/** `conclave report`. The report goes to `--output` or to standard output, and its summary to standard error. */
+export async function runReportCommand(
+  flags: ServiceFlags,
+  context: TaskContext,
+): Promise<Result<number, StartFailure>> {
+  const { output, json, service } = flags;
+  const [timeout, watch] = [durationFlag(flags, 'timeout', '90s'), durationFlag(flags, 'for', '1s')];
+  if (!timeout.ok) return timeout;
+  if (!watch.ok) return watch;
+  if (service !== undefined && flags.for !== undefined)
+    return err({ problem: '--for does not go with --service.', next: 'The service watches all the time.' });
+  // Not only after minutes of watching.
+  const writable = output === undefined ? ok(null) : await inOutput(access(dirname(output), constants.W_OK));
+  if (!writable.ok) return writable;
+
+  const t = englishTranslator();
+  const task = { ...context, signal: withDeadline(context.signal, timeout.value + watch.value) };
+  const report = await (service === undefined ? fromCluster(t, flags, task, watch.value) : fromService(flags, task));
+  if (!report.ok) return report;
+  const content = reportFile(t, report.value, json === true || /\.json$/i.test(output ?? '') ? 'json' : 'html');
+  const written = output === undefined ? ok(process.stdout.write(content)) : await inOutput(writeFile(output, content));
+  if (!written.ok) return written;
+  context.terminal.warn(reportSummary(t, report.value.items));
+  return ok(0);
+}
+
+function inOutput(work: Promise<void>): Promise<Result<null, StartFailure>> {
+  return work.then(
+    () => ok(null),
+    (error: unknown) =>
+      err({
+        problem: `--output cannot be written (${errorCode(error)}).`,
+        next: 'Name a file in a folder that exists.',
+      }),
+  );
+}
+
+async function fromService(flags: ServiceFlags, { env, signal }: TaskContext): Promise<ReadReport> {
+  const client = serviceClient(flags, env);
+  if (!client.ok) return client;
+  const path = flags['replace-names'] === true ? '/report?names=replaced' : '/report';
+  return onceSettled(() => client.value(path, reportDocument, { signal }), signal);
+}
+
+function fromCluster(t: Translate, flags: ServiceFlags, task: TaskContext, watch: DurationMs): Promise<ReadReport> {
+  return lookAtCluster('report', flags, task, async (holder) => {
+    await sleep(holder.engine.clock, watch, task.signal);
+    await untilJudged(holder, task.signal);
+    return onceSettled(() => {
+      const report = reportOfView(t, holder.view, flags['replace-names'] === true);
+      return report ? ok(report) : err({ problem: 'The cluster could not be read in time.', next: 'Raise --timeout.' });
+    }, task.signal);
+  });
+}
+
+/** When time runs out, the report says which items are still unchecked. */
+async function onceSettled(read: () => ReadReport | Promise<ReadReport>, signal: AbortSignal): Promise<ReadReport> {
+  for (;;) {
+    const report = await read();
+    if (!report.ok || report.value.settled) return report;
+    await sleep(systemClock(), askEvery, signal);
+    if (signal.aborted) return report;
+  }
+}

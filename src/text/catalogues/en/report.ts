@@ -1,0 +1,162 @@
+/** The report on production readiness. */
+export default {
+  title: 'Production readiness',
+  verdict: {
+    unfit: 'Not ready for production.',
+    advice: 'Nothing serious was found, but some advice is not followed.',
+    incomplete: 'Nothing has failed so far.',
+    fit: 'Every check has passed.',
+  },
+  counts: '{{failed}} failed, {{unchecked}} unchecked, {{passed}} passed.',
+  state: {
+    failed: 'Failed',
+    unchecked: 'Unchecked',
+    passed: 'Passed',
+  },
+  made: 'Made by Conclave at {{time}}. It had been watching since {{since}}.',
+  replace: 'Replace names and addresses',
+  replaced: 'Names and addresses are replaced.',
+  save: {
+    html: 'Save as HTML',
+    json: 'Save as JSON',
+  },
+  contents:
+    'A saved report also has versions, topology, placement and recent incidents. It holds no credentials or message contents.',
+  intended_one: '{{count}} exception is marked as intended.',
+  intended_other: '{{count}} exceptions are marked as intended.',
+  item: {
+    anonymous: 'Clients must sign in',
+    tls: 'All listeners require TLS',
+    certificates: 'No certificate expires soon',
+    jwts: 'No JWT expires soon',
+    signIns: 'Sign-ins succeed',
+    servers: 'All known servers respond and run',
+    health: 'Servers pass their own health checks',
+    redundancy: 'JetStream runs on at least three servers',
+    versions: 'No server version is known to lose data',
+    uniformity: 'Servers have the same version and settings',
+    names: 'Names of servers, clusters and domains are unique and have no spaces',
+    clocks: 'The servers’ clocks agree',
+    sync: 'Writes reach the disk before they are acknowledged',
+    storage: 'Servers have room for messages and replicas',
+    storageGrowth: 'No server is filling up',
+    load: 'Servers and clients keep up with the load',
+    meta: 'The meta group has a leader and all its peers',
+    stability: 'Servers and leaders are stable',
+    links: 'Routes, gateways and leaf nodes are connected and fast',
+    availability: 'Streams and consumers are available',
+    replication: 'Streams and consumers are replicated where they can be',
+    replicas: 'Replicas are complete and in sync',
+    placement: 'Replicas and leaders are well spread',
+    design: 'Streams have limits and a size that servers handle well',
+    streamLimits: 'No stream is about to reject messages or consumers',
+    streamGrowth: 'No stream or backlog keeps growing towards a limit',
+    upstreams: 'Mirrors and sources keep up',
+    consumers: 'Consumers make progress',
+    losses: 'No loss of messages has been seen lately',
+    thresholds: 'Streams and consumers meet their own thresholds',
+    accounts: 'Accounts are within their known limits',
+    expected: 'All expected assets exist as saved',
+    conclave: 'Conclave’s own requests succeed',
+  },
+  gap: {
+    disconnected: 'Conclave has no connection to the cluster. Restore it first.',
+    starting: 'The first check takes about half a minute.',
+    ruleFailed: 'One of Conclave’s rules has failed. Report this as a bug.',
+    needsCluster:
+      'An ordinary user cannot see this. Connect as a system user, or give the service the monitoring ports.',
+    needsSystemUser: 'Only the system account learns of this. Connect as a system user.',
+    serverMissing: 'A server is not responding. Bring it back, or remove it.',
+    notRead:
+      'Not every server has reported this. If that lasts, check their versions and the permissions of Conclave’s user.',
+    oldVersion: 'These servers are too old to report it. Upgrade them, or check their configuration by hand.',
+    streamsUnknown: 'Some streams have no leader or could not be read. See Streams.',
+    consumersUnknown: 'Some consumers could not be read. See Consumers.',
+    noList: 'No list is saved. Save one under Streams, Expected assets.',
+    unclearAttempt:
+      'Servers do not report a no_auth_user, and Conclave could not try it conclusively. Connect without credentials or a certificate to find out.',
+    suspected: 'Something looks wrong now, but counts only if it lasts. Look again in a few minutes.',
+    tooSoon: 'Nothing was found in {{watched}}, but this takes {{takes}} of watching.',
+  },
+  flaw: {
+    anonymousListener: {
+      title: 'Servers admit clients without credentials',
+      evidence: 'These listeners require no sign-in or have a no_auth_user: {{listeners}}.',
+      risk: 'Unless permissions restrict them, such clients can read, write and delete the streams of their account.',
+      steps:
+        'Define users, and give every application its credentials. Keep them in the account that holds their streams.\nRemove no_auth_user, if it is set, and restart the servers one at a time.',
+    },
+    anonymousAccepted: {
+      title: 'A connection without credentials was accepted',
+      evidence:
+        'Conclave connected without a user, token or key. Disregard this if a client certificate or a cookie signed it in.',
+      risk: 'Unless permissions restrict them, such clients can read, write and delete the streams of their account.',
+      steps:
+        'Give every application its credentials. If no account but the system account is defined, list the users in a top-level authorization block, so that they keep their streams.\nRemove no_auth_user, if it is set, and restart the servers one at a time.',
+    },
+    noTls: {
+      title: 'Connections can be unencrypted',
+      evidence: 'These listeners do not require TLS: {{listeners}}.',
+      risk: 'Passwords and messages can be read on the network, unless a proxy or a service mesh encrypts them.',
+      steps:
+        'Give the clients the CA certificate, and add a tls block to each of these listeners.\nOn the client port, allow_non_tls admits clients that have not switched yet. Remove it afterwards.\nPlan the change of routes and gateways: servers with and without TLS cannot connect to each other.',
+    },
+    fewServers: {
+      title: 'JetStream does not survive the loss of one server',
+      evidence: 'These servers run JetStream alone or as a pair.',
+      risk: 'Every restart is an outage.',
+      steps:
+        'Back up the streams.\nRun a cluster of three or five servers, and give the streams three replicas. On an edge leaf node, one server may be intended.',
+    },
+    spaceInName: {
+      title: 'A name contains a space',
+      evidence: 'The name, cluster or domain of these servers does.',
+      risk: 'Newer versions of nats-server refuse such names.',
+      steps:
+        'Change the name before you upgrade. A renamed JetStream server is a new peer, so replace one server at a time.',
+    },
+  },
+  notJudged: {
+    title: 'Not judged',
+    outside: 'Free disk space, backups, firewalls and the monitoring port: they cannot be judged over NATS.',
+    provider: 'Other accounts and the servers’ own set-up: this is the view of one account.',
+    retention:
+      'A stream that is at its limit and discards old messages: that is how retention works. It fails once a consumer is about to miss messages.',
+    memory: 'Uneven memory use: servers hold different streams. Each is compared with its own GOMEMLIMIT instead.',
+    slowConsumers:
+      'Slow consumers from before Conclave watched: servers count them from their start, without a time. A saved report lists the totals.',
+    subscriptions:
+      'An account’s limit of subscriptions: servers apply it to each connection, not to the account’s total.',
+    gateways:
+      'Differences between the gateways in configuration files: servers also discover gateways, so their connections are checked instead.',
+    certificates:
+      'Certificates that expire after the threshold tls-cert-warn, 14 days by default: automatic renewal may still be due.',
+  },
+  table: {
+    incidents: 'Recent incidents',
+  },
+  column: {
+    incident: 'Incident',
+    affected: 'Among the affected',
+    server: 'Server',
+    version: 'Version',
+    place: 'Cluster, domain, tags',
+    responding: 'Responding',
+    slowConsumers: 'Slow consumers',
+    link: 'Link',
+    connected: 'Connected',
+    rtt: 'Round trip',
+  },
+  link: {
+    route: 'Route',
+    gateway: 'Gateway',
+    leaf: 'Leaf node',
+  },
+  serverDown: 'Server down',
+  metaLeader: 'meta leader',
+  ongoing: 'ongoing',
+  yes: 'yes',
+  no: 'no',
+  none: 'Conclave has seen none.',
+  unread: 'Conclave could not read this.',
+} as const;

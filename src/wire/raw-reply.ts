@@ -1,0 +1,11 @@
+import type { Family } from './decoded';
+import { systemFamily } from './family';
+import { writeJson } from './write-json';
+
+/** The user and password in a URL. Servers leave them out of their own fields, but not out of tags and metadata. */
+const userInfo = /(?<=:\/\/)[^\s/"]+@/g;
+
+/** A monitoring reply as indented JSON, for a person to read. */
+export function rawReply(name: string): Family<string> {
+  return systemFamily(name, (data) => writeJson(data, 2).replace(userInfo, '[REDACTED]@'));
+}
