@@ -31,6 +31,7 @@ export interface TestService {
   /** As printed at the first start. */
   readonly oneTimeAddress: string;
   readonly stateFolder: string;
+  pid(): number;
   /** Everything that the current process has printed. */
   output(): string;
   /** The text of one part of the history on disk. Empty until it is saved. */
@@ -61,6 +62,7 @@ export async function startService({ config, ...options }: TestServiceOptions): 
   const { url, address, oneTimeAddress, code } = running;
   return {
     ...{ url, address, oneTimeAddress, stateFolder: join(folder, 'state') },
+    pid: () => running.pid,
     output: () => running.output(),
     savedHistory: (part) => {
       const history = join(folder, 'state', 'history');

@@ -168,6 +168,18 @@ export const parts = {
     what: '`conclave check`, with and without the service, beside `nats server check` on five faults',
     ...checks('automation/check'),
   },
+  'questions/steps': {
+    what: 'Where a subject goes, what happened at a time, and the report: three steps each on the realistic cluster',
+    ...checks('questions/steps'),
+  },
+  'questions/fortnight': {
+    what: 'Fourteen simulated days of 10,000 streams: disk, memory, and a short outage found from its stream (needs Linux)',
+    ...checks('questions/fortnight'),
+  },
+  'questions/audit': {
+    what: 'The report beside `nats audit analyze` on a badly configured cluster, and what it must not hold (needs Go)',
+    ...checks('questions/audit'),
+  },
   evacuation: {
     what: 'Evacuating servers with many streams under traffic',
     ...onServers('real', 'src/commands/evacuation.real.test.ts'),

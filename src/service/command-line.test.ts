@@ -16,7 +16,7 @@ describe('the command line', () => {
     const listed = [...usage.matchAll(/(--[a-z-]+)( [A-Z]+)?/g)];
     expect(listed.length).toBeGreaterThan(15);
     for (const [, option = ''] of listed) {
-      const commands = [[], ['open'], ['verify', 'S'], ['check'], ['maintenance', 'begin', 'n1']];
+      const commands = [[], ['open'], ['verify', 'S'], ['check'], ['report'], ['maintenance', 'begin', 'n1']];
       const isKnown = commands.some((words) =>
         [[option], [option, '1']].some((args) => readCommandLine([...words, ...args]).ok),
       );

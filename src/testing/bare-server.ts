@@ -17,7 +17,7 @@ export class BareServer {
 
   constructor(
     readonly place: HelmPod,
-    private readonly binary: string,
+    public binary: string,
     private readonly onSpawned: () => void,
   ) {}
 

@@ -34,7 +34,7 @@ it('the palette knows tasks by their common names, and lists equal matches in or
   for (const name of ['PART_10', 'PART_7', 'PART_1']) addStream(cluster, '$G', name, realisticServers);
   await openConsole(code, cluster, 'servers');
   fireEvent.keyDown(document.body, { key: 'k', ctrlKey: true });
-  const field = await until(() => screen.getByPlaceholderText(/A name, or an action/));
+  const field = await until(() => screen.getByPlaceholderText(/A name, a subject, or an action/));
   for (const [value, first] of [
     ['part_', ['PART_1', 'PART_7', 'PART_10']],
     ['balance', ['Balance leaders']],

@@ -165,7 +165,7 @@ describe('the console during a failure', () => {
     const incident = await until(() => screen.getByTestId('incident'));
     expect(incident.dataset['state']).toBe('ended');
     expect(incident.textContent).toMatch(/streams? unavailable.*streams degraded/);
-    expect(within(incident).getByRole('link', { name: 'n3' }).getAttribute('href')).toMatch(/servers\/n3$/);
+    expect(within(incident).getByRole('link', { name: 'n3' }).getAttribute('href')).toMatch(/servers\/n3\?from=/);
     fireEvent.click(within(incident).getByRole('link', { name: 'APP/LONELY' }));
     await until(() => expect(address()).toContain('streams/APP/LONELY'));
   });

@@ -197,7 +197,16 @@ it('has histories that reach the topics, so that the provider sees the neighbour
   };
   const ofAccount = [
     ...['activity', 'advisoryCoverage', 'audit', 'balances', 'cluster', 'consumerList', 'consumers', 'consumersBehind'],
-    ...['failedMessages', 'firstStreams', 'incidentRecords', 'incidents', 'lag', 'lagHistory', 'rowTrends'],
+    ...[
+      'failedMessages',
+      'firstStreams',
+      'incidentRecords',
+      'incidents',
+      'lag',
+      'lagHistory',
+      'readiness',
+      'rowTrends',
+    ],
     ...['streams', 'trend'],
   ];
   expect(await topicsWith(marker, null)).toEqual([...ofAccount, 'raftLog', 'servers'].sort());

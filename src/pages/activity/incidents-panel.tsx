@@ -2,12 +2,12 @@ import { useState } from 'react';
 import { newestFirst, type PastIncident } from '../../domain/cluster/diagnosis/finding-record';
 import { extentInTime } from '../../domain/cluster/incidents/incident';
 import { overlaps } from '../../lib/period';
+import { matcherOf } from '../../lib/typed-text';
 import { useIncidentHistory } from '../../state/cluster/use-periods';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { formatNumber } from '../../text/locale';
 import { paths, withRange } from '../../text/paths';
 import { Button } from '../../ui/button';
-import { filterRows } from '../../ui/data-table/column';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
 import { IncidentList } from '../../widgets/incidents/incident-list';
@@ -27,7 +27,10 @@ export function IncidentsPanel() {
   const selected = useIncidentHistory({ history: queryOf(search, range) }).rows.filter((one) =>
     overlaps(extentInTime(one), period),
   );
-  const rows = filterRows(selected, (one) => [incidentTitle(t, one), ...namesIn(one)].join(' '), search.filter);
+  const matches = matcherOf(search.filter.trim());
+  const rows = selected.filter(
+    (one) => hasUnlisted(one) || matches([incidentTitle(t, one), ...namesIn(one)].join(' ')),
+  );
   const [showsAll, setShowsAll] = useState(false);
   if (rows.length === 0) return null;
   const newest = newestFirst(rows);
@@ -56,4 +59,10 @@ function namesIn(incident: PastIncident): readonly string[] {
   if ('code' in incident) return incident.subjects.map(({ name }) => name);
   const { servers, unavailable, degraded } = incident;
   return [...servers.map(({ name }) => name), ...[...unavailable.named, ...degraded.named].map(({ key }) => key)];
+}
+
+/** Any of those may be what the text filter looks for. */
+function hasUnlisted(incident: PastIncident): boolean {
+  if ('code' in incident) return incident.count > incident.subjects.length;
+  return [incident.unavailable, incident.degraded].some(({ count, named }) => count > named.length);
 }

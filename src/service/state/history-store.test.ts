@@ -1,7 +1,6 @@
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import type { ClusterRow } from '../../contract/features/cluster';
 import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import {
   accountId,
@@ -13,108 +12,20 @@ import {
   streamName,
 } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
-import { FindingLog } from '../../domain/cluster/diagnosis/finding-log';
-import { Activity } from '../../engine/modules/activity/activity';
-import { FailedMessages } from '../../engine/modules/activity/failed-messages';
-import { IncidentRecords } from '../../engine/modules/incident-records/module';
-import { LagModule } from '../../engine/modules/lag/module';
-import { LeadershipsModule } from '../../engine/modules/leaderships/module';
-import { RunsModule } from '../../engine/modules/runs/module';
-import { TrendsModule } from '../../engine/modules/trends/module';
-import { viewOf } from '../../engine/session/engine-view';
-import { Modules, type ModuleContext } from '../../engine/session/module';
 import { aCluster, at, type TestCluster } from '../../testing/builders';
 import { aRun } from '../../testing/evacuate';
-import { valueAt } from '../../testing/lag';
+import { historyRun, identifiedRun } from '../../testing/history-run';
 import { Replay } from '../../testing/replay';
 import { temporaryFolder } from '../../testing/state-folder';
 import { maxClusterHistories } from './history-files';
 import { activityPart } from './history-parts';
-import { fileHistoryStore } from './history-store';
 
 const healthy = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3']).withStream('ONE', ['n3']);
 const lagging = healthy.changeStream('S', { positions: { n2: 60 } });
 
-/** One run of the service, which polls every 2 s from `start` (ms) on. */
-function service(folder: string, start: number, cluster = 'prod') {
-  const warnings: string[] = [];
-  const store = fileHistoryStore(folder, (text) => warnings.push(text));
-  const replay = new Replay();
-  const driver: { run?: EvacuationRun } = {};
-  const history = {
-    since: at(start),
-    activity: new Activity(),
-    failedMessages: new FailedMessages(),
-    leaderships: new LeadershipsModule(),
-    incidents: new IncidentRecords(),
-    findings: new FindingLog(),
-    lag: new LagModule(),
-    trends: new Modules([], { engine: {} } as ModuleContext).get(TrendsModule),
-    runs: new RunsModule({ onChange: () => undefined }),
-    maintenance: { cancel: () => Promise.resolve() },
-    evacuation: {
-      earlier: null as EvacuationRun | null,
-      get run() {
-        return driver.run ?? this.earlier;
-      },
-    },
-  };
-  const modules = [history.leaderships, history.incidents, history.lag, history.trends];
-  let keeper: ReturnType<typeof store.keep> | null = null;
-  let ms = start;
-  const topics = () => viewOf(replay.model, {} as ClusterRow, modules);
-  return {
-    history,
-    warnings,
-    driver,
-    topics,
-    activity: () => [...history.activity.rows.values()],
-    spans: () => [...topics().rows('leaderships')!.values()].flatMap(({ spans }) => spans),
-    lagAt: (server: string, time: number) => {
-      const series = [
-        ...topics()
-          .rows('lagHistory', { stream: replay.stream('S')!.key })!
-          .values(),
-      ].find((one) => one.server === server);
-      return valueAt(series!, at(time));
-    },
-    rates: () =>
-      topics()
-        .rows('trend', { trend: { kind: 'cluster', id: '', range: 'day' } })
-        ?.get(''),
-    async identify() {
-      keeper = store.keep(cluster, history);
-      await store.settled();
-      await new Promise(setImmediate);
-    },
-    /** Afterwards, the folder is as a killed process would leave it. */
-    async poll(state: TestCluster, times: number) {
-      for (let n = 0; n < times; n += 1, ms += 2000) {
-        const previous = replay.model;
-        const model = replay.then(ms + 100, state.poll(ms));
-        history.activity.compare(model, previous);
-        history.activity.evacuation(driver.run, model.now);
-        for (const module of modules) module.update(model);
-        keeper?.tick(at(ms + 100));
-      }
-      await store.settled();
-    },
-    async stop() {
-      keeper?.flush(at(ms));
-      await store.settled();
-    },
-  };
-}
-
-async function identified(folder: string, start: number, cluster?: string) {
-  const run = service(folder, start, cluster);
-  await run.identify();
-  return run;
-}
-
 describe.each([0, 3])('history that is restored after %i polls', (polls) => {
   async function restarted(folder: string, state: TestCluster, start = 100_000) {
-    const run = service(folder, start);
+    const run = historyRun(folder, start);
     await run.poll(state, polls);
     await run.identify();
     await run.poll(state, 5);
@@ -124,7 +35,7 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
 
   it('has an outage that ended just before the process was killed, and the gap', async () => {
     const folder = temporaryFolder();
-    const first = await identified(folder, 0);
+    const first = await identifiedRun(folder, 0);
     await first.poll(healthy, 5);
     await first.poll(healthy.kill('n3'), 5);
     await first.poll(healthy, 1);
@@ -132,7 +43,9 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
     expect(first.topics().rows('incidentRecords')!.size).toBe(1);
     expect(second.topics().rows('incidentRecords')!).toEqual(first.topics().rows('incidentRecords')!);
     expect(second.activity()).toMatchObject([
+      { kind: 'streamUnavailable', subject: 'APP/ONE' },
       { kind: 'silence', subject: 'n3' },
+      { kind: 'streamAvailable', subject: 'APP/ONE' },
       { kind: 'return', subject: 'n3' },
       { kind: 'notRunning', since: at(20_100), at: at(100_000) },
     ]);
@@ -140,7 +53,7 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
 
   it('has the trends, with a gap while the service was not running', async () => {
     const folder = temporaryFolder();
-    const first = await identified(folder, 0);
+    const first = await identifiedRun(folder, 0);
     for (let n = 0; n < 15; n += 1) await first.poll(healthy.changeStream('S', { lastSeq: 100 + 20 * n }), 1);
     await first.stop();
     const trend = (await restarted(folder, healthy)).rates();
@@ -152,7 +65,7 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
 
   it('has who did what, and the failed messages', async () => {
     const folder = temporaryFolder();
-    const first = await identified(folder, 0);
+    const first = await identifiedRun(folder, 0);
     await first.poll(healthy, 1);
     const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
     const client = {
@@ -187,12 +100,15 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
     mkdirSync(join(folder, 'history'), { recursive: true });
     writeFileSync(join(folder, 'history', 'prod.activity.json'), JSON.stringify({ version: 1, head: null, items }));
     const run = await restarted(folder, healthy);
-    expect(run.activity()).toEqual([{ ...items[0], id: '1' }, expect.objectContaining({ kind: 'notRunning' })]);
+    expect(run.activity()).toEqual([
+      { ...items[0], id: '1700000000001-e71139d7' },
+      expect.objectContaining({ kind: 'notRunning' }),
+    ]);
   });
 
   it('claims no election in the gap', async () => {
     const folder = temporaryFolder();
-    const first = await identified(folder, 0);
+    const first = await identifiedRun(folder, 0);
     await first.poll(healthy, 5);
     await first.stop();
     const second = await restarted(folder, healthy.withMetaLeader('n2').changeStream('S', { leader: 'n2' }));
@@ -206,7 +122,7 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
 
   it('has the lag from before and after each gap, and none within', async () => {
     const folder = temporaryFolder();
-    const first = await identified(folder, 0);
+    const first = await identifiedRun(folder, 0);
     await first.poll(healthy, 5);
     await first.poll(lagging, 5);
     await first.stop();
@@ -221,7 +137,7 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
 
   it('goes on when the clock went back', async () => {
     const folder = temporaryFolder();
-    const first = await identified(folder, 1_000_000);
+    const first = await identifiedRun(folder, 1_000_000);
     await first.poll(lagging, 5);
     await first.poll(healthy.kill('n3'), 5);
     await first.stop();
@@ -236,12 +152,12 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
 describe('an evacuation', () => {
   async function after(run: EvacuationRun, restarts = 1) {
     const folder = temporaryFolder();
-    let latest = await identified(folder, 0);
+    let latest = await identifiedRun(folder, 0);
     await latest.poll(healthy, 1);
     latest.driver.run = run;
     await latest.poll(healthy, 1);
     for (let n = 1; n <= restarts; n += 1) {
-      latest = await identified(folder, n * 100_000);
+      latest = await identifiedRun(folder, n * 100_000);
       await latest.poll(healthy, 1);
     }
     expect(latest.warnings).toEqual([]);
@@ -267,14 +183,14 @@ describe('an evacuation', () => {
 describe('the files', () => {
   async function saved() {
     const folder = temporaryFolder();
-    const run = await identified(folder, 0);
+    const run = await identifiedRun(folder, 0);
     await run.poll(healthy, 3);
     await run.poll(healthy.kill('n3'), 3);
     return { folder, run, fileOf: (part: string) => join(folder, 'history', `prod.${part}.json`) };
   }
 
   it('belong to one cluster', async () => {
-    const other = await identified((await saved()).folder, 100_000, 'staging');
+    const other = await identifiedRun((await saved()).folder, 100_000, 'staging');
     await other.poll(healthy, 3);
     expect([other.activity(), other.topics().rows('incidentRecords')!.size]).toEqual([[], 0]);
   });
@@ -286,7 +202,7 @@ describe('the files', () => {
   ])('are skipped one by one, with the warning "%s"', async (warning, spoil) => {
     const { folder, fileOf } = await saved();
     writeFileSync(fileOf('activity'), spoil(readFileSync(fileOf('activity'), 'utf8')));
-    const run = await identified(folder, 100_000);
+    const run = await identifiedRun(folder, 100_000);
     await run.poll(healthy, 1);
     expect(run.warnings).toEqual([expect.stringContaining(`prod.activity.json ${warning}`)]);
     expect(run.activity().map(({ kind }) => kind)).toEqual(['notRunning']);
@@ -299,7 +215,7 @@ describe('the files', () => {
       run.history.activity.log.add({ kind: 'shutdown', at: at(n), subject: String(n), from: 'é'.repeat(4000) });
     await run.stop();
     expect(statSync(fileOf('activity')).size).toBeLessThanOrEqual(activityPart.maxBytes);
-    const next = await identified(folder, 100_000);
+    const next = await identifiedRun(folder, 100_000);
     await next.poll(healthy, 1);
     expect(next.activity().at(-2)?.subject).toBe('299');
   });
@@ -323,7 +239,7 @@ describe('the files', () => {
       cpSync(fileOf('alive'), file);
       utimesSync(file, 1000 + n, 1000 + n);
     }
-    await identified(folder, 100_000);
+    await identifiedRun(folder, 100_000);
     const others = readdirSync(join(folder, 'history')).filter((name) => !name.startsWith('prod.'));
     expect(others).toHaveLength(maxClusterHistories - 1);
     expect(others).not.toContain('c0.alive.json');

@@ -3,7 +3,7 @@ import type { SetupFlaw } from '../../domain/cluster/diagnosis/readiness/flaws';
 import { itemStates, type Readiness } from '../../domain/cluster/diagnosis/readiness/readiness';
 import { describeFinding } from '../findings/finding-text';
 import { formatAge, formatDuration } from '../format';
-import { formatList, joinSentences } from '../locale';
+import { formatList, joinSentences, withLabel } from '../locale';
 import type { Translate } from '../translator';
 import type { ReportItem, ReportProblem } from './report-document';
 import type { ReportNames } from './report-names';
@@ -17,7 +17,8 @@ export function reportItems(
   const described = items.map(({ id, state, gap, takes, findings, flaws, intended }) => ({
     id,
     state,
-    title: t(`report:item.${id}`),
+    // Alone, it would read as a fact.
+    title: state === 'failed' ? withLabel(t('report:wanted'), t(`report:item.${id}`)) : t(`report:item.${id}`),
     note: joinSentences([
       gap === null ? '' : t(`report:gap.${gap}`, { takes: formatDuration(takes), watched: formatAge(asOf - since) }),
       intended === 0 ? '' : t('report:intended', { count: intended }),

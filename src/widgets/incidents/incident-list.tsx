@@ -122,8 +122,8 @@ function Impact({ incident, hrefOf }: IncidentLinks & { readonly incident: Incid
       {servers(false)}
       {servers(true)}
       {metas.length > 0 && <Fact label={t('meta:title')}>{formatList(metas, 'comma')}</Fact>}
-      {streams('unavailable', incident.unavailable)}
-      {streams('degraded', incident.degraded)}
+      {!incident.effect && streams('unavailable', incident.unavailable)}
+      {!incident.effect && streams('degraded', incident.degraded)}
     </dl>
   );
 }

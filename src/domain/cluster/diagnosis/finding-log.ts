@@ -1,4 +1,4 @@
-import type { LocalMs } from '../../base/time';
+import type { DurationMs, LocalMs } from '../../base/time';
 import { historyLength } from '../model/history-query';
 import type { FindingCode } from './codes';
 import { compareSeverity, type Finding, type FindingSubject } from './finding';
@@ -34,6 +34,9 @@ const ofOutages: readonly FindingCode[] = [
   'streamReduced',
 ];
 
+/** The replicas of a server that is back are out of contact for a moment, which is part of its outage (ms). */
+const timeToRejoin: DurationMs = 60_000;
+
 /** The values that titles name, or that choose between two titles. */
 export const titleValues: readonly string[] = [
   'left',
@@ -65,12 +68,19 @@ export class FindingLog {
   spells: readonly FindingSpell[] = [];
   #ended: readonly FindingSpell[] = [];
   #open = new Map<string, OpenSpell>();
-  #raised = new Set<string>();
+  /** The latest findings by id, with when each was last one of an outage. */
+  #raised = new Map<string, number>();
 
   observe(findings: readonly Finding[], allSubjects: (id: string) => readonly FindingSubject[] | null): void {
-    const problems = findings.filter(
-      ({ code, severity, intent }) => severity !== 'advice' && !intent && !ofOutages.includes(code),
+    const raised = new Map(
+      findings.map(({ id, code, lastSeen }) => [
+        id,
+        ofOutages.includes(code) ? lastSeen : (this.#raised.get(id) ?? -Infinity),
+      ]),
     );
+    const isOfOutage = ({ id, code, lastSeen }: Finding) =>
+      ofOutages.includes(code) || (code === 'replicaDetached' && lastSeen - (raised.get(id) ?? 0) < timeToRejoin);
+    const problems = findings.filter((one) => one.severity !== 'advice' && !one.intent && !isOfOutage(one));
     const open = new Map<string, OpenSpell>();
     for (const finding of problems)
       for (const subject of (allSubjects(finding.id) ?? []).slice(0, maxSpells)) {
@@ -83,7 +93,7 @@ export class FindingLog {
     );
     const hasChanged = ended.length > 0 || [...open].some(([key, one]) => this.#open.get(key) !== one);
     this.#open = open;
-    this.#raised = new Set(problems.map(({ id, code }) => `${code} ${id}`));
+    this.#raised = raised;
     if (hasChanged) this.#list([...this.#ended, ...ended]);
   }
 
@@ -96,7 +106,7 @@ export class FindingLog {
   #continued(known: OpenSpell | undefined, finding: Finding, subject: FindingSubject): OpenSpell {
     const { id, code, severity, firstSeen, lastSeen } = finding;
     if (known && compareSeverity(severity, known.spell.severity) >= 0) return Object.assign(known, { lastSeen });
-    const from = known?.spell.from ?? (this.#raised.has(`${code} ${id}`) ? lastSeen : firstSeen);
+    const from = known?.spell.from ?? (this.#raised.has(id) ? lastSeen : firstSeen);
     const values = Object.fromEntries(Object.entries(finding.values).filter(([name]) => titleValues.includes(name)));
     return { spell: { code, severity, subject, values, from, to: null }, lastSeen };
   }

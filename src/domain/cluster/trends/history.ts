@@ -103,7 +103,8 @@ export class TrendHistory {
     if (from !== null && Math.abs(model.now - from) < weeksPeriod) return;
     this.#unfoldedSince = isLive ? model.now : null;
     if (from === null) return;
-    const isComplete = isLive && model.summary.reading === null && hasAllServers(model);
+    const { reading, unknown, unreachable } = model.summary;
+    const isComplete = isLive && reading === null && unknown + unreachable === 0 && hasAllServers(model);
     for (const kind of trendKinds) extendWeeks(kind, this.tables[kind], { from, to: from + weeksPeriod }, isComplete);
   }
 

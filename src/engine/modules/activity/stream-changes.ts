@@ -1,6 +1,6 @@
 import { betweenServers } from '../../../domain/actions/audit/activity';
 import type { ServerName, StreamKey } from '../../../domain/base/ids';
-import type { LocalMs } from '../../../domain/base/time';
+import { localMs, type DurationMs, type LocalMs } from '../../../domain/base/time';
 import { isUnavailable } from '../../../domain/cluster/incidents/impact';
 import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
 import type { ActivityLog } from './activity-log';
@@ -35,8 +35,8 @@ export class StreamChanges {
     const known = this.#known.get(stream.key);
     if (isUnavailable(stream)) {
       if (known?.downSince !== null) return;
-      known.downSince = at;
-      this.log.add({ kind: 'streamUnavailable', at, ...targetOf(stream) });
+      known.downSince = unavailableSince(stream, at);
+      this.log.add({ kind: 'streamUnavailable', at: known.downSince, ...targetOf(stream) });
     } else if (stream.group.leadership.kind === 'led') {
       if (known?.downSince != null) {
         const since = known.downSince === 'unseen' ? at : known.downSince;
@@ -55,6 +55,16 @@ export class StreamChanges {
     const [from, to] = [onlyIn(before, servers), onlyIn(servers, before)];
     if ((from ?? to) !== null) this.log.add({ kind: 'streamMoved', at, from, to, ...targetOf(stream) });
   }
+}
+
+/** A failure is noticed within this time, so an earlier one is not the cause (ms). */
+const timeToNotice: DurationMs = 30_000;
+
+/** As for an incident: from the last response of the server that failed, or else from the loss of its leader. */
+function unavailableSince({ replicas, group: { leadership } }: StreamModel, now: LocalMs): LocalMs {
+  const silences = replicas.flatMap(({ presence }) => (presence.kind === 'silent' ? presence.since : []));
+  const times = [Math.max(...silences), leadership.kind === 'electing' ? leadership.since : null];
+  return localMs(times.find((time) => time !== null && now - time <= timeToNotice) ?? now);
 }
 
 /** Replicas of one stream report times of creation that are moments apart. */

@@ -159,4 +159,5 @@ export default {
   no: 'no',
   none: 'Conclave has seen none.',
   unread: 'Conclave could not read this.',
+  wanted: 'Not met',
 } as const;

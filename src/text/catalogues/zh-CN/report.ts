@@ -147,4 +147,5 @@ export default {
   no: '否',
   none: 'Conclave 未发现任何记录。',
   unread: 'Conclave 无法读取此项。',
+  wanted: '未满足',
 };

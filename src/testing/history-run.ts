@@ -1,0 +1,101 @@
+import type { ClusterRow } from '../contract/features/cluster';
+import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
+import { FindingLog } from '../domain/cluster/diagnosis/finding-log';
+import type { HistoryQuery } from '../domain/cluster/model/history-query';
+import { Activity } from '../engine/modules/activity/activity';
+import { EventReader } from '../engine/modules/activity/event-reader';
+import { FailedMessages } from '../engine/modules/activity/failed-messages';
+import { IncidentRecords } from '../engine/modules/incident-records/module';
+import { LagModule } from '../engine/modules/lag/module';
+import { LeadershipsModule } from '../engine/modules/leaderships/module';
+import { RunsModule } from '../engine/modules/runs/module';
+import { TrendsModule } from '../engine/modules/trends/module';
+import { viewOf } from '../engine/session/engine-view';
+import { Modules, type ModuleContext } from '../engine/session/module';
+import { fileHistoryStore } from '../service/state/history-store';
+import { at, type TestCluster } from './builders';
+import { valueAt } from './lag';
+import { Replay } from './replay';
+import { keyOf } from './trends';
+
+/** One run of the service, which polls every 2 s from `start` (ms) on. */
+export function historyRun(folder: string, start: number, cluster = 'prod') {
+  const warnings: string[] = [];
+  const store = fileHistoryStore(folder, (text) => warnings.push(text));
+  const replay = new Replay(undefined, []);
+  const driver: { run?: EvacuationRun } = {};
+  const history = {
+    since: at(start),
+    activity: new Activity(),
+    failedMessages: new FailedMessages(),
+    leaderships: new LeadershipsModule(),
+    incidents: new IncidentRecords(),
+    findings: new FindingLog(),
+    lag: new LagModule(),
+    trends: new Modules([], { engine: {} } as ModuleContext).get(TrendsModule),
+    runs: new RunsModule({ onChange: () => undefined }),
+    maintenance: { cancel: () => Promise.resolve() },
+    evacuation: {
+      earlier: null as EvacuationRun | null,
+      get run() {
+        return driver.run ?? this.earlier;
+      },
+    },
+  };
+  const modules = [history.leaderships, history.incidents, history.lag, history.trends];
+  let keeper: ReturnType<typeof store.keep> | null = null;
+  let ms = start;
+  const topics = () => viewOf(replay.model, {} as ClusterRow, modules);
+  return {
+    history,
+    warnings,
+    driver,
+    topics,
+    activity: () => [...history.activity.rows.values()],
+    events: (query: HistoryQuery) => [
+      ...new EventReader(history.activity.log).select(history.activity.rows, query).values(),
+    ],
+    spans: () => [...(topics().rows('leaderships')?.values() ?? [])].flatMap(({ spans }) => spans),
+    lagAt: (server: string, time: number) => {
+      const all =
+        topics()
+          .rows('lagHistory', { stream: keyOf('S') })
+          ?.values() ?? [];
+      const series = [...all].find((one) => one.server === server);
+      return series && valueAt(series, at(time));
+    },
+    rates: () =>
+      topics()
+        .rows('trend', { trend: { kind: 'cluster', id: '', range: 'day' } })
+        ?.get(''),
+    async identify() {
+      keeper = store.keep(cluster, history);
+      await store.settled();
+      await new Promise(setImmediate);
+    },
+    /** Afterwards, the folder is as a killed process would leave it. */
+    async poll(state: TestCluster, times: number) {
+      for (let n = 0; n < times; n += 1, ms += 2000) {
+        const previous = replay.model;
+        const model = replay.then(ms + 100, state.poll(ms));
+        history.activity.compare(model, previous);
+        history.activity.evacuation(driver.run, model.now);
+        for (const module of modules) module.update(model);
+        keeper?.tick(at(ms + 100));
+      }
+      await store.settled();
+    },
+    /** As if it had slept until then. */
+    skipTo: (later: number) => void (ms = later),
+    async stop() {
+      keeper?.flush(at(ms));
+      await store.settled();
+    },
+  };
+}
+
+export async function identifiedRun(folder: string, start: number, cluster?: string) {
+  const run = historyRun(folder, start, cluster);
+  await run.identify();
+  return run;
+}
