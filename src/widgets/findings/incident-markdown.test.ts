@@ -27,5 +27,6 @@ test('a summary has the names, the cause, the steps, the recovery and the link',
 });
 
 test('names stay text in a summary', async () => {
+  expect(await summaryOf('PROD_ORDERS')).toContain('APP / `PROD_ORDERS`, APP / B');
   expect(await summaryOf('![a](https://x)<b>_@all')).toContain(String.raw`!\[a\](https\://x)\<b\>\_\@all`);
 });

@@ -77,5 +77,13 @@ function bullets(texts: readonly string[]): readonly string[] {
 
 /** Names are chosen by others: none may become a link, an image, a mention or a list. */
 function escaped(text: string): string {
+  // Escapes would stay visible where Markdown is not rendered, and would be copied with the name.
+  return text
+    .split(/(?<!\S)([a-z\d-]*[_$][\w$-]*)(?=[,.:;]?(?:\s|$))/iu)
+    .map((part, index) => (index % 2 === 1 ? `\`${part}\`` : withEscapes(part)))
+    .join('');
+}
+
+function withEscapes(text: string): string {
   return text.replace(/[\\`*_[\]<>|~&#@$]|:(?=\/\/)|(?<=www)\.|^[-+]|(?<=^\d+)[.)]/gu, '\\$&');
 }
