@@ -201,7 +201,11 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           })}
         </div>
         {hasTotals && <TotalsRow rows={shown} layout={layout} />}
-        {current?.shown.length === 0 && isSettled && props.empty}
+        {current?.shown.length === 0 && isSettled && (
+          <div role="row">
+            <div role="gridcell">{props.empty}</div>
+          </div>
+        )}
       </div>
     </SiblingsContext>
   );
