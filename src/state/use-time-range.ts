@@ -3,7 +3,6 @@ import { useCallback, useMemo } from 'react';
 import { sampledRanges, trendRanges, type TimeRange, type TrendRange } from '../domain/cluster/trends/trend';
 import { rangeSearch } from '../text/paths';
 import { readPeriod } from '../text/typed-period';
-import { currentTime } from '../ui/use-now';
 import { engineHome } from './engine/engine-home';
 import { useFrame } from './frame';
 
@@ -16,11 +15,12 @@ export function useChosenRange(): TimeRange | null {
     strict: false,
     select: (search: Readonly<Record<string, string>>) => parameters.map((name) => search[name]).join('\n'),
   });
-  return useMemo(() => {
-    const [range, span, from = '', to = ''] = text.split('\n');
-    const period = readPeriod(from, to, currentTime());
-    return period.ok ? period.value : (trendRanges.find((one) => one === (range || span)) ?? null);
-  }, [text]);
+  return useMemo(() => rangeOf(text.split('\n')), [text]);
+}
+
+function rangeOf([range, span, from = '', to = '']: readonly string[]): TimeRange | null {
+  const period = readPeriod(from, to, Date.now());
+  return period.ok ? period.value : (trendRanges.find((one) => one === (range || span)) ?? null);
 }
 
 interface RangeControl<Range> {

@@ -23,7 +23,7 @@ const streams = {
   },
   US: { subjects: ['orders.us.*', 'orders.us.*.eu', 'orders'] },
   OTHER: { subjects: ['orders.订单.>', 'Orders.*', 'orders.new.*.*', 'orders.eu-new'] },
-  STAR: { subjects: ['star.*x.>', 'star.*x'] },
+  STAR: { subjects: ['star.*x.>', 'star'] },
   SHADOWED: { subjects: ['old.>'] },
   SHORT: { subjects: ['part.*', 'split.*.>', 'right.*.*.*'] },
   S0: { subjects: ['shard.0.>'] },
@@ -91,7 +91,10 @@ it('names the stream, the stored subject and the consumers that a real server gi
     const ack = await app
       .jetstream()
       .publish(subject)
-      .catch((error: unknown) => void expect(error).toMatchObject({ code: '503' }));
+      .catch((error: unknown) => {
+        expect(error).toMatchObject({ code: '503' });
+        return null;
+      });
     const actual = ack && {
       stream: ack.stream,
       storedAs: [(await manager.streams.getMessage(ack.stream, { seq: ack.seq })).subject],

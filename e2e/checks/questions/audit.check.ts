@@ -21,7 +21,7 @@ const counterparts: Readonly<Record<string, string>> = {
   JETSTREAM_003: '"streamNearlyFull"',
   JETSTREAM_004: '"streamThreshold"',
   JETSTREAM_005: '"consumerThreshold"',
-  META_001: '"serverStopped"',
+  META_001: '"metaOneShort"',
   SERVER_002: '"versionsDiffer"',
   SERVER_004: 'Slow consumers from before',
   SERVER_005: '"memoryStoreFull"',

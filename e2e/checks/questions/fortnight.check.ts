@@ -22,7 +22,7 @@ const indexes = Array.from({ length: 10_000 }, (_, index) => index);
 const victim = nameOf(9960);
 
 /**
- * Polls once in each stored step, with values that do not compress. On the second day n1 is down for 30 s. On each later
+ * Polls twice in each stored step, with values that do not compress. On the second day n1 is down for 30 s. On each later
  * day one of the others crashes, and its leaders move away and back.
  */
 async function simulate(folder: string) {

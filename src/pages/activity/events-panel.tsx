@@ -4,10 +4,11 @@ import { useAccessHref } from '../../state/account/use-access-href';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { useShortPath } from '../../state/account/use-only-account';
 import { useAdvisoryCoverage } from '../../state/cluster/use-activity';
+import { useTrend } from '../../state/cluster/use-trends';
 import { useStatus } from '../../state/engine/use-engine-state';
 import { useRows } from '../../state/engine/use-topic';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
-import { formatNumber, joinSentences } from '../../text/locale';
+import { formatMoment, formatNumber, joinSentences } from '../../text/locale';
 import { paths, rangeSearch } from '../../text/paths';
 import { Button } from '../../ui/button';
 import { filterRows } from '../../ui/data-table/column';
@@ -93,7 +94,7 @@ export function EventsPanel() {
               routine > 0 ? (
                 <EmptyState title={t('activity:onlyRoutine')} />
               ) : range !== null ? (
-                <EmptyState title={t('activity:noneInRange')} />
+                <NoneInRange />
               ) : isFiltered(search) ? (
                 <EmptyState
                   title={t('activity:noneFiltered')}
@@ -113,5 +114,16 @@ export function EventsPanel() {
       </Panel>
       {open !== undefined && <EventDialog row={open} onClose={() => set({ event: '' })} />}
     </>
+  );
+}
+
+/** The range may be from before Conclave watched. */
+function NoneInRange() {
+  const { t } = useTranslation();
+  const since = useTrend('cluster', '', 'minutes')?.since;
+  return (
+    <EmptyState title={t('activity:noneInRange')}>
+      {since !== undefined && t('trends:since', { time: formatMoment(since) })}
+    </EmptyState>
   );
 }

@@ -9,6 +9,7 @@ import { useFlows } from '../../state/flows';
 import { useMay } from '../../state/sign-in/use-person';
 import { usePageSearch } from '../../state/use-page-search';
 import { Deferred } from '../../ui/deferred';
+import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
@@ -40,6 +41,7 @@ export function OverviewPage() {
 const search = v.object({ incident: v.fallback(v.string(), '') });
 
 function Overview({ cluster }: { readonly cluster: ClusterRow }) {
+  const { t } = useTranslation();
   const [{ incident: selected }] = usePageSearch(search);
   const incidents = useIncidents().rows;
   const isCurrent = useIsCurrent();
@@ -69,6 +71,7 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
       lead={<Reasons cluster={cluster} />}
       actions={<div className="hidden max-w-80 flex-col items-end gap-1 text-right text-balance @3xl:flex">{span}</div>}
     >
+      {typeof range !== 'string' && range.to < cluster.now && <Notice tone="unknown" title={t('overview:pastRange')} />}
       {UnfinishedRestores !== undefined && <UnfinishedRestores />}
       {!isDegraded(cluster.problems) && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
       <ProblemList {...listed} problems={cluster.problems} />

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Ajv from 'ajv/dist/2020';
@@ -13,6 +13,7 @@ import { runCheckCommand } from '../check/check-command';
 import { readCommandLine, type MaintenanceCommand } from '../command-line';
 import { runMaintenanceCommand } from '../maintenance/maintenance-command';
 import { readSetup } from '../read-setup';
+import { runReportCommand } from '../report/report-command';
 import { startService } from '../start-service';
 
 const folder = mkdtempSync(join(tmpdir(), 'api-'));
@@ -123,12 +124,12 @@ it(
 
 describe('the API', patient, () => {
   it.each([
-    ['viewer', [200, 200, 200, 200, 200, 200, 403, 403, 403]],
-    ['operator', [200, 200, 200, 200, 200, 200, 409, 409, 200]],
-    ['administrator', [200, 200, 200, 200, 200, 200, 409, 409, 200]],
-    ['tenant', [200, 200, 200, 200, 200, 403, 403, 403, 403]],
-    ['stranger', Array(9).fill(401)],
-    ['anonymous', Array(9).fill(403)],
+    ['viewer', [200, 200, 200, 200, 200, 200, 200, 403, 403, 403]],
+    ['operator', [200, 200, 200, 200, 200, 200, 200, 409, 409, 200]],
+    ['administrator', [200, 200, 200, 200, 200, 200, 200, 409, 409, 200]],
+    ['tenant', [200, 200, 200, 200, 200, 200, 403, 403, 403, 403]],
+    ['stranger', Array(10).fill(401)],
+    ['anonymous', Array(10).fill(403)],
   ])('fits its document for a %s', async (person, statuses) => {
     const asked = Object.entries(paths).map(([path, { post }]) =>
       ask(person, path, post && { server: 'n9', holder: 'test' }),
@@ -145,7 +146,15 @@ describe('the API', patient, () => {
   });
 
   it('shows a tenant its own account alone', async () => {
-    for (const path of ['/verdict', '/servers', '/streams', '/consumers', '/incidents', '/streams?account=OTHER'])
+    for (const path of [
+      '/verdict',
+      '/servers',
+      '/streams',
+      '/consumers',
+      '/incidents',
+      '/report',
+      '/streams?account=OTHER',
+    ])
       expect(JSON.stringify((await ask('tenant', path)).body)).not.toMatch(/OTHER|stream-00001/);
     expect((await ask('tenant', '/streams')).body.total).toBe(4);
   });
@@ -182,6 +191,24 @@ describe('the commands', patient, () => {
     expect(await conclave(`maintenance begin n3 --service ${url}/#/c/C1/overview --token-file ${token}`, {})).toMatch(
       /^1 .*role operator/,
     );
+  });
+
+  it('write the report of a tenant, with its names replaced', async () => {
+    const terminal = { say: vi.fn(), warn: vi.fn(), explain: vi.fn() };
+    const task = { env: { CONCLAVE_TOKEN: tokens['tenant'] }, terminal, signal: new AbortController().signal };
+    const report = (output: string) => runReportCommand({ service: url, output, 'replace-names': true }, task);
+    expect(await report(`${folder}/none/report.json`)).toMatchObject({
+      error: { problem: '--output cannot be written (ENOENT).' },
+    });
+    expect(valueOf(await report(`${folder}/report.json`))).toBe(0);
+    const saved = readFileSync(`${folder}/report.json`, 'utf8');
+    expect(JSON.parse(saved)).toMatchObject({
+      account: 'account-1',
+      settled: true,
+      links: null,
+      streams: { length: 4 },
+    });
+    expect(saved).not.toMatch(/ACME|stream-0000/);
   });
 
   it('call it unknown if they cannot ask', async () => {

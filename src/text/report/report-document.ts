@@ -2,7 +2,7 @@ import * as v from 'valibot';
 import { severities } from '../../domain/cluster/diagnosis/finding';
 import { itemStates } from '../../domain/cluster/diagnosis/readiness/readiness';
 
-const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
+const list = <Item>(item: v.GenericSchema<unknown, Item>): v.GenericSchema<unknown, readonly Item[]> => v.array(item);
 const texts = list(v.string());
 const text = v.nullable(v.string());
 const amount = v.nullable(v.number());

@@ -59,6 +59,8 @@ export function RangeSwitch({ range, presets, offersAll = false, onRange }: Rang
 
 function periodText(t: Translate, { from, to }: Period): string {
   const clock = to - from < 600_000 ? formatClock : formatMinute;
-  const end = isSameDay(from, to) ? clock(to) : `${formatDay(to).slice(5)} ${clock(to)}`;
+  const end = isSameDay(from, to)
+    ? clock(to)
+    : `${formatDay(to).replace(formatDay(from).slice(0, 5), '')} ${clock(to)}`;
   return t('audit:incident.period', { from: `${formatDay(from)} ${clock(from)}`, to: `${end} ${formatZone(to)}` });
 }

@@ -118,4 +118,5 @@ export default {
   },
   latestIncident: 'Latest incident',
   latestOutage: 'Latest outage',
+  pastRange: 'Only the charts show the chosen time. The verdict and the figures are current.',
 } as const;

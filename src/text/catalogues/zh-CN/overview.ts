@@ -91,4 +91,5 @@ export default {
   },
   latestIncident: '最近一次故障',
   latestOutage: '最近的中断',
+  pastRange: '只有图表显示所选时间，结论和数字均为当前状态。',
 } as const;

@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { accountId, consumerKey, consumerName } from '../../../domain/base/ids';
+import { emptyFacts } from '../../../domain/cluster/facts/facts';
+import type { HistoryQuery } from '../../../domain/cluster/model/history-query';
+import { aConsumer, aFinding } from '../../../testing/incidents';
+import { keyOf } from '../../../testing/trends';
+import type { TopicSource } from '../../session/module';
+import { FindingRecordsModule } from './module';
+
+it('gives a tenant its own part of a finding, and none of the provider’s findings about it', () => {
+  const own = aConsumer('S', 'worker');
+  const foreign = {
+    ...own,
+    consumer: consumerKey(keyOf('S', 'OTHER'), consumerName('worker')),
+    name: 'OTHER / S / worker',
+  };
+  const subjects = [foreign, own] as const;
+  const findings = [
+    aFinding({ code: 'consumerUnavailable', subjects }),
+    aFinding({ code: 'consumerMissing', subjects }),
+  ];
+  const module = new FindingRecordsModule({
+    modules: { get: () => ({ findings, allSubjects: () => subjects }) },
+  } as never);
+  module.update();
+  const read = ({ topics }: TopicSource, history: HistoryQuery) => [
+    ...topics!.findingRecords!({} as never, { history })!.values(),
+  ];
+  const tenant = module.forTenant({ account: accountId('APP'), facts: emptyFacts });
+
+  expect(read(module, {})).toMatchObject([{ count: 2 }, { count: 2 }]);
+  expect(read(tenant, {})).toMatchObject([{ code: 'consumerUnavailable', count: 1, subjects: [own] }]);
+  expect(read(tenant, { part: foreign })).toEqual([]);
+});
