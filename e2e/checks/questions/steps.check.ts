@@ -65,7 +65,7 @@ test('what happened at that time?', async ({ page }) => {
   await expect(page.getByTestId('latest-incident')).not.toContainText('ongoing', { timeout: 60_000 });
   await askApp(cluster, `STREAM.UPDATE.${name}`, { name, subjects: ['scratch'], num_replicas: 3 });
 
-  await page.getByRole('button', { name: 'Time…' }).click();
+  await page.getByRole('button', { name: 'Go to time' }).click();
   await page.getByLabel('From').fill(time);
   await look(page, 'typing');
   await page.keyboard.press('Enter');

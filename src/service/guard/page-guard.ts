@@ -95,8 +95,6 @@ export class PageGuard {
 }
 
 /** With such a filter, any topic can list streams or consumers, or make the engine poll their details. */
-function isAboutAssets({ stream, trend, history }: TopicFilter): boolean {
-  return (
-    (stream ?? history) !== undefined || (trend !== undefined && trend.kind !== 'cluster' && trend.kind !== 'server')
-  );
+function isAboutAssets({ stream, trend }: TopicFilter): boolean {
+  return stream !== undefined || (trend !== undefined && trend.kind !== 'cluster' && trend.kind !== 'server');
 }

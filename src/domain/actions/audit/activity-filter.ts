@@ -1,3 +1,4 @@
+import { oncePer } from '../../../lib/once-per';
 import { overlaps } from '../../../lib/period';
 import { consumerPlace, streamPlace, type AccountId } from '../../base/ids';
 import { streamOfPart, type ClusterPart } from '../../cluster/model/cluster-part';
@@ -9,9 +10,14 @@ export type EntryOutline = Pick<ActivityRow, 'kind' | 'subject' | 'place' | 'fro
   readonly account?: AccountId | undefined;
 };
 
-export function accountOfEntry(row: EntryOutline): AccountId | null {
-  const stream = streamOfPart(row.place);
-  return stream === null ? (row.account ?? null) : streamPlace(stream).account;
+/** The archive has few places in very many entries. */
+const ownerOf = oncePer((place: ClusterPart) => {
+  const stream = streamOfPart(place);
+  return { account: stream && streamPlace(stream).account };
+});
+
+export function accountOfEntry({ place, account }: EntryOutline): AccountId | null {
+  return (place && ownerOf(place).account) ?? account ?? null;
 }
 
 /** Whether an entry says that the timeline lacks something. */

@@ -124,8 +124,8 @@ export default {
   step: 'means of {{step}}',
   period: {
     title: 'Go to a time',
-    open: 'Time…',
-    openUtc: 'Time (UTC)…',
+    open: 'Go to time',
+    openUtc: 'Go to time (UTC)',
     from: 'From',
     to: 'To',
     hint: 'Leave it empty for 15 min before and after. You can also drag across a chart.',

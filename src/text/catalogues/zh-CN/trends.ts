@@ -120,8 +120,8 @@ export default {
   step: '每 {{step}}的平均值',
   period: {
     title: '转到指定时间',
-    open: '时间…',
-    openUtc: '时间（UTC）…',
+    open: '转到时间',
+    openUtc: '转到时间（UTC）',
     from: '开始',
     to: '结束',
     hint: '留空则显示前后各 15 分钟。也可以在图表上拖动选择。',
