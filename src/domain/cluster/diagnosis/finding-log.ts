@@ -1,3 +1,5 @@
+import { oncePer } from '../../../lib/once-per';
+import { sameItems } from '../../base/equality';
 import type { DurationMs, LocalMs } from '../../base/time';
 import { historyLength } from '../model/history-query';
 import type { FindingCode } from './codes';
@@ -57,6 +59,10 @@ export const titleValues: readonly string[] = [
   'lost',
 ];
 
+const titleValuesOf = oncePer(({ values }: Finding) =>
+  Object.fromEntries(Object.entries(values).filter(([name]) => titleValues.includes(name))),
+);
+
 interface OpenSpell {
   readonly spell: FindingSpell;
   lastSeen: LocalMs;
@@ -67,6 +73,7 @@ export class FindingLog {
   /** Keeps its identity until a spell begins, worsens or ends. */
   spells: readonly FindingSpell[] = [];
   #ended: readonly FindingSpell[] = [];
+  #problems: readonly Finding[] = [];
   #open = new Map<string, OpenSpell>();
   /** The latest findings by id, with when each was last one of an outage. */
   #raised = new Map<string, number>();
@@ -81,6 +88,13 @@ export class FindingLog {
     const isOfOutage = ({ id, code, lastSeen }: Finding) =>
       ofOutages.includes(code) || (code === 'replicaDetached' && lastSeen - (raised.get(id) ?? 0) < timeToRejoin);
     const problems = findings.filter((one) => one.severity !== 'advice' && !one.intent && !isOfOutage(one));
+    // Most rules run less often than this is called, and a finding may have thousands of subjects.
+    if (!sameItems(problems, this.#problems)) this.#advance(problems, allSubjects);
+    this.#problems = problems;
+    this.#raised = raised;
+  }
+
+  #advance(problems: readonly Finding[], allSubjects: (id: string) => readonly FindingSubject[] | null): void {
     const open = new Map<string, OpenSpell>();
     for (const finding of problems)
       for (const subject of (allSubjects(finding.id) ?? []).slice(0, maxSpells)) {
@@ -93,7 +107,6 @@ export class FindingLog {
     );
     const hasChanged = ended.length > 0 || [...open].some(([key, one]) => this.#open.get(key) !== one);
     this.#open = open;
-    this.#raised = raised;
     if (hasChanged) this.#list([...this.#ended, ...ended]);
   }
 
@@ -107,8 +120,7 @@ export class FindingLog {
     const { id, code, severity, firstSeen, lastSeen } = finding;
     if (known && compareSeverity(severity, known.spell.severity) >= 0) return Object.assign(known, { lastSeen });
     const from = known?.spell.from ?? (this.#raised.has(id) ? lastSeen : firstSeen);
-    const values = Object.fromEntries(Object.entries(finding.values).filter(([name]) => titleValues.includes(name)));
-    return { spell: { code, severity, subject, values, from, to: null }, lastSeen };
+    return { spell: { code, severity, subject, values: titleValuesOf(finding), from, to: null }, lastSeen };
   }
 
   #list(ended: readonly FindingSpell[]): void {
