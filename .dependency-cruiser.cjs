@@ -90,6 +90,8 @@ const owners = {
   'nats\\.ws': 'transport',
   'ws/': 'service',
   birpc: 'service',
+  'openid-client': 'service',
+  'https-proxy-agent': 'service',
   '@tanstack/react-query': '(state|app)',
   zustand: '(state|ui|widgets)',
   i18next: '(text|ui|app)',

@@ -108,8 +108,8 @@ test('a cluster that is down holds up no other, and one that is gone says so', {
   await linkTo(page, 'us').click();
   await waitForOverview(page);
   await expect(switchOf(page)).toContainText('down: Not connected');
-  expect(service.output()).toMatch(/^\[us\] Connected to n\d/m);
-  expect(service.output()).toMatch(/^\[down\] Trying again/m);
+  expect(service.output()).toMatch(/^\S+ INFO \[us\] Connected to n\d/m);
+  expect(service.output()).toMatch(/^\S+ ERROR \[down\] .*Trying again/m);
 
   await switchOf(page).press('Enter');
   await expect(linkTo(page, 'us')).toBeFocused();

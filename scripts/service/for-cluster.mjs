@@ -21,6 +21,7 @@ import { launchService } from './process.mjs';
  * @property {string} [wallCode] of a provisioned wall; none by default
  * @property {readonly string[]} [args] further arguments
  * @property {string} [program] defaults to the checkout's build
+ * @property {Record<string, string>} [env]
  */
 
 /** @typedef {import('./process.mjs').ServiceProcess & { address: string, code: string }} ClusterService */
@@ -56,7 +57,7 @@ export async function serveCluster(options) {
       ...['--pages', pages, '--port', String(port)],
       ...args,
     ],
-    program === undefined ? {} : { program },
+    { env: options.env ?? {}, ...(program !== undefined && { program }) },
   );
   return { ...service, code, address: `${service.url}/#code=${code}` };
 }

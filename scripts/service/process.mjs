@@ -15,10 +15,10 @@ import { serviceProgram } from '../setup/build.mjs';
  * @typedef {object} LaunchOptions
  * @property {string} [program] defaults to the checkout's build
  * @property {string} [input] its standard input
- * @property {Record<string, string>} [env] added to this process's environment, less its `NATS_` and webhook variables
+ * @property {Record<string, string>} [env] added to this process's environment, less its `NATS_` and `CONCLAVE_` variables
  */
 
-const readyLine = /^Conclave is ready(?:: ((\S+)\/#\S+)\n| at (\S+)\. )/m;
+const readyLine = /(?:^|"message":")Conclave is ready(?:: ((\S+)\/#\S+)\n| at (\S+)\. )/m;
 
 /**
  * Starts the built `conclave` program and waits until it is ready. Rejects with its output if it exits instead.
@@ -72,7 +72,7 @@ export function runConclave(args, options) {
 
 /** @param {readonly string[]} args @param {LaunchOptions} [options] */
 function spawnProgram(args, { program = serviceProgram, env = {}, input } = {}) {
-  const inherited = Object.entries(process.env).filter(([name]) => !/^(NATS|CONCLAVE_WEBHOOK)_/.test(name));
+  const inherited = Object.entries(process.env).filter(([name]) => !/^(NATS|CONCLAVE)_/.test(name));
   const preload = new URL('./exit-with-parent.mjs', import.meta.url).href;
   const child = spawn(process.execPath, ['--import', preload, program, ...args], {
     env: { ...Object.fromEntries(inherited), ...env },

@@ -10,7 +10,7 @@ import type { AccountSignIn } from '../domain/session/access/identity';
 import { mayPublish } from '../domain/session/access/rights';
 import { err, ok, type Result } from '../lib/result';
 import { subject } from '../transport/subject';
-import type { ChangeOptions, GatherOptions, Reply, Transport } from '../transport/transport';
+import type { ChangeOptions, GatherOptions, LinkProblem, Reply, Transport } from '../transport/transport';
 import { isDecision } from '../wire/ops/change';
 import type { CommandDeps } from './deps';
 
@@ -35,6 +35,9 @@ export class AccountConnections {
   readonly #deps: CommandDeps;
   readonly #login: Sender;
   readonly #own = new Map<AccountId, AccountSender>();
+  /** The same over a second connection of the main user, from its first use. */
+  #apart: AccountConnections | null = null;
+  #dialling: Promise<AccountConnections | null> | null = null;
   #closed = false;
 
   constructor(deps: CommandDeps) {
@@ -83,6 +86,21 @@ export class AccountConnections {
     return account === this.#deps.tenant ? this.#login.transport : (this.#own.get(account)?.transport ?? null);
   }
 
+  /** The account's own connection, or else the one that imports its API. */
+  reaching(account: AccountId): Transport {
+    return this.own(account) ?? this.#login.transport;
+  }
+
+  /**
+   * The connections for an account's messages. A server drops a client that falls behind, and polls would wait behind
+   * large bodies, so the service keeps these off its main connection. `null`: it cannot connect now.
+   */
+  async forContents(account: AccountId): Promise<AccountConnections | null> {
+    const { contents, transport } = this.#deps;
+    if (contents === undefined || this.#own.has(account) || transport.isMonitoring) return this;
+    return this.#apart ?? (this.#dialling ??= contents.dial().then((dialled) => this.#keepApart(dialled)));
+  }
+
   /** Like `ask`, but collects several replies on an inbox of its own. */
   async gather(account: AccountId | null, request: ChangeRequest, options: GatherOptions) {
     const sender = this.#sender(this.over(account, request) ?? undefined);
@@ -94,6 +112,7 @@ export class AccountConnections {
    * Whether a client is one of our connections. A connection without a known `cid` matches any client of its server.
    */
   isOwn(server: ServerId, cid: number): boolean {
+    if (this.#apart?.isOwn(server, cid)) return true;
     return [this.#login, ...this.#own.values()].some(({ transport }) => {
       const connected = transport.server;
       return connected?.id === server && (connected.clientId === undefined || connected.clientId === cid);
@@ -148,6 +167,16 @@ export class AccountConnections {
     this.#closed = true;
     for (const { transport } of this.#own.values()) transport.close();
     this.#own.clear();
+    if (this.#apart) this.#apart.#login.transport.close();
+  }
+
+  #keepApart(dialled: Result<Transport, LinkProblem>): AccountConnections | null {
+    this.#dialling = null;
+    // An account that allows no further connection could otherwise read nothing.
+    if (!dialled.ok) return dialled.error.code === 'connectionLimit' ? this : null;
+    if (this.#closed) dialled.value.close();
+    this.#apart = new AccountConnections({ ...this.#deps, transport: dialled.value });
+    return this.#apart;
   }
 
   #sender(over: AccountId | undefined): Sender | undefined {

@@ -1,4 +1,5 @@
 import type { StreamingSource } from '../collect/streaming/streaming-source';
+import type { ContentBudget } from '../domain/account/queries/content-budget';
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, ConsumerKey, DomainName, ServerName, StreamName } from '../domain/base/ids';
@@ -49,6 +50,14 @@ export interface CommandDeps {
   readonly level?: AccessLevel;
   /** Opens a connection in addition to the main one. */
   readonly dial: (login: AccountSignIn, signal: AbortSignal) => Promise<Result<Transport, LinkProblem>>;
+  /** In the service, where the contents of streams have a budget, and stay off the main connection. */
+  readonly contents?:
+    | {
+        readonly budget: ContentBudget;
+        /** Opens another connection of the main user. */
+        readonly dial: () => Promise<Result<Transport, LinkProblem>>;
+      }
+    | undefined;
   /** The NATS Streaming system of this name, after an attempt to connect it. `null`: there is none. */
   readonly streaming: (name: string) => Promise<StreamingSource | null>;
   /** Where actions are recorded. */

@@ -74,6 +74,7 @@ export function limitsOf({ role, account }: Rights): PageLimits {
 /** What all pages of one account's tenants may take together, because a tenant can open more pages. */
 export const tenantLimits = {
   pages: 100,
+  unreadBytes: 64 * MiB,
   requestRate: { burst: 2000, perSecond: 200 },
   /** Of the requests that are stored, or that outlast their response. */
   lastingRate: { burst: 200, perSecond: 0.5 },
@@ -83,3 +84,6 @@ export const tenantLimits = {
 
 /** The intervals at which a page may repeat a read (ms). */
 export const repeatEvery: Readonly<Record<'least' | 'most', DurationMs>> = { least: 1000, most: 60_000 };
+
+/** The service's memory for messages, keys and objects that are on their way or listed (bytes). */
+export const contentLimits = { account: 80 * MiB, allTenants: 144 * MiB, service: 192 * MiB } as const;

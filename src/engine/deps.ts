@@ -1,4 +1,5 @@
 import type { CommandDeps, Commands } from '../commands/deps';
+import type { ContentBudget } from '../domain/account/queries/content-budget';
 import type { Clock } from '../domain/base/clock';
 import type { StreamingSignIn } from '../domain/streaming/system/system';
 import type { Result } from '../lib/result';
@@ -37,6 +38,8 @@ export interface EngineDeps {
   readonly history: HistoryStore | null;
   /** Why the service cannot write its state folder, or `null`. */
   readonly stateFault?: () => string | null;
+  /** Of the service, whose pages share its memory and its connections. */
+  readonly contentBudget?: ContentBudget;
   /** `null` if the browser has no key store, in which case credentials cannot be sealed. */
   readonly keys: KeyStore | null;
   /** Web Locks, shared by all pages of the browser. `null` if unsupported. */

@@ -15,7 +15,7 @@ import type { StartFailure } from './failure';
 import type { Monitoring } from './monitoring/monitoring';
 import { explainProblem } from './nats/explain-problem';
 import type { NatsTarget } from './nats/target';
-import type { Terminal } from './terminal';
+import { withFacts, type Terminal } from './terminal';
 import type { Situation } from './webhook/announcer';
 
 /** Pause after a failed sign-in to the cluster, and to an account (ms). */
@@ -41,7 +41,7 @@ export class ClusterSession {
   #isStopped = false;
 
   constructor(engine: EngineDeps, options: ClusterSessionOptions) {
-    this.#options = options;
+    this.#options = { ...options, terminal: withFacts({ event: 'connection' }, options.terminal) };
     this.holder = new SessionHolder(engine, {
       onSignIn: (result) => void this.#signedIn(result).catch(this.holder.fault),
       onFault: (what) => options.terminal.warn(`Internal error: ${what}`),

@@ -1,24 +1,39 @@
 import { describe, expect, it } from 'vitest';
-import { readCommandLine, usage } from './command-line';
+import { readCommandLine } from './command-line';
+import { usage } from './usage';
 
 describe('the command line', () => {
   it('serves on the default port without arguments', () => {
-    expect(readCommandLine([])).toEqual({ ok: true, value: { command: 'serve', flags: {}, port: 4280 } });
+    expect(readCommandLine([])).toEqual({
+      ok: true,
+      value: { command: 'serve', flags: {}, port: 4280, logFormat: 'text' },
+    });
   });
 
   it('reads short, repeated and boolean options, and "open" in any position', () => {
     const words = '-s nats://n1 --account-context a open --account-context=b --tlsfirst --port 0';
     const flags = { server: 'nats://n1', 'account-context': ['a', 'b'], tlsfirst: true, port: '0' };
-    expect(readCommandLine(words.split(' '))).toEqual({ ok: true, value: { command: 'open', flags, port: 0 } });
+    expect(readCommandLine(words.split(' '))).toEqual({
+      ok: true,
+      value: { command: 'open', flags, port: 0, logFormat: 'text' },
+    });
   });
 
   it('knows every option that the help lists', () => {
     const listed = [...usage.matchAll(/(--[a-z-]+)( [A-Z]+)?/g)];
     expect(listed.length).toBeGreaterThan(15);
     for (const [, option = ''] of listed) {
-      const commands = [[], ['open'], ['verify', 'S'], ['check'], ['report'], ['maintenance', 'begin', 'n1']];
+      const commands = [
+        [],
+        ['open'],
+        ['user', 'add', 'a'],
+        ['verify', 'S'],
+        ['check'],
+        ['report'],
+        ['maintenance', 'begin', 'n1'],
+      ];
       const isKnown = commands.some((words) =>
-        [[option], [option, '1']].some((args) => readCommandLine([...words, ...args]).ok),
+        [[option], [option, '1'], [option, 'json']].some((args) => readCommandLine([...words, ...args]).ok),
       );
       expect(isKnown, option).toBe(true);
     }

@@ -3,15 +3,17 @@ import { fileURLToPath } from 'node:url';
 import { parentPort, workerData } from 'node:worker_threads';
 import { name, version } from '../../package.json';
 import type { DurationMs } from '../domain/base/time';
+import { systemClock } from '../engine/system-clock';
 import { ok, type Result } from '../lib/result';
 import { readNewPassword } from './access/password-prompt';
 import { runPeopleCommand } from './access/people-command';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
 import { checkCodes, runCheckCommand } from './check/check-command';
 import { runClusterThread, type ThreadSetup } from './clusters/cluster-thread';
-import { isCheck, readCommandLine, usage, type CommandLine } from './command-line';
+import { isCheck, readCommandLine, type CommandLine } from './command-line';
 import type { StartFailure } from './failure';
 import { printHeaders } from './headers-command';
+import { serviceLog } from './log/service-log';
 import { runMaintenanceCommand } from './maintenance/maintenance-command';
 import { keepHeapSmall } from './memory';
 import { openAddress, openCommand, stateFolderOf } from './open-address';
@@ -21,7 +23,8 @@ import { ignoreReloadSignals, stopSignals } from './signals';
 import { startService, type RunningService } from './start-service';
 import { runStateCommand } from './state-command';
 import type { TaskContext } from './task';
-import { processTerminal as terminal } from './terminal';
+import { processTerminal as terminal, type Terminal } from './terminal';
+import { usage } from './usage';
 import { runVerifyCommand } from './verify-command';
 
 /** Injected at build time. A page and a service from different builds must not communicate. */
@@ -29,6 +32,7 @@ declare const __BUILD__: string;
 
 /** How long a stop may take if the disk does not respond (ms). */
 const stopTimeout: DurationMs = 5000;
+const atStart = { event: 'start' } as const;
 
 // Dozens of requests may wait on one abort signal, which Node would report as a leak.
 setMaxListeners(0);
@@ -37,21 +41,27 @@ if (parentPort === null) await runProgram();
 else runClusterThread(parentPort, workerData as ThreadSetup);
 
 async function runProgram(): Promise<void> {
-  const commandLine = readCommandLine(process.argv.slice(2));
-  const result = commandLine.ok ? await run(commandLine.value) : commandLine;
-  if (result.ok) terminal.say(result.value);
-  else {
-    terminal.explain(result.error);
-    process.exit(isCheck(process.argv.slice(2)) ? checkCodes.unknown : 1);
-  }
+  const line = readCommandLine(process.argv.slice(2), process.env);
+  if (!line.ok) return fail(line.error, terminal);
+  const { command, flags, logFormat } = line.value;
+  const serves = command === 'serve' && flags.help !== true && flags.version !== true;
+  const log = serves ? serviceLog(logFormat, terminal, systemClock()) : terminal;
+  const result = await run(line.value, log);
+  if (result.ok) log.say(result.value, atStart);
+  else fail(result.error, log);
+}
+
+function fail(failure: StartFailure, log: Terminal): never {
+  log.explain(failure, atStart);
+  process.exit(isCheck(process.argv.slice(2)) ? checkCodes.unknown : 1);
 }
 
 /** Returns what to print. */
-async function run(line: CommandLine): Promise<Result<string, StartFailure>> {
+async function run(line: CommandLine, log: Terminal): Promise<Result<string, StartFailure>> {
   if (line.flags.help === true) return ok(usage);
   if (line.flags.version === true) return ok(`${name} ${version} (build ${__BUILD__})`);
   const { command, flags } = line;
-  if (command === 'serve') return serve(line);
+  if (command === 'serve') return serve(line, log);
   if (command === 'open') return openAddress(flags, process.env);
   if (command === 'check') return runTask((context) => runCheckCommand(flags, context).then(ok));
   if (command === 'report') return runTask((context) => runReportCommand(flags, context));
@@ -78,20 +88,20 @@ async function runTask(
   return process.exit(code.value);
 }
 
-async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {
+async function serve(line: CommandLine, log: Terminal): Promise<Result<string, StartFailure>> {
   keepHeapSmall();
-  ignoreReloadSignals(terminal.warn);
+  ignoreReloadSignals(log.warn);
   const pagesFolder = fileURLToPath(new URL(/* @vite-ignore */ '../dist', import.meta.url));
   const program = { build: __BUILD__, pagesFolder, script: new URL(import.meta.url) };
-  const setup = readSetup(line, process.env, program, terminal);
+  const setup = readSetup(line, process.env, program, log);
   if (!setup.ok) return setup;
-  const started = await startService(setup.value, terminal);
+  const started = await startService(setup.value, log);
   if (!started.ok) return started;
   const { url, port, stateFolder } = started.value;
-  keepRunning(started.value);
-  terminal.say(`Audit log and history: ${stateFolder}`);
+  keepRunning(started.value, log);
+  log.say(`Audit log and history: ${stateFolder}`, atStart);
   const { access } = setup.value;
-  if (access.url !== null) terminal.say(`Listening on ${access.address}, port ${String(port)}`);
+  if (access.url !== null) log.say(`Listening on ${access.address}, port ${String(port)}`, atStart);
   const open = openCommand(line.flags, stateFolder);
   // The output of a service for a team goes to a log, whose readers would become administrators.
   if (line.flags['no-address'] === true || !access.isLocal)
@@ -100,7 +110,7 @@ async function serve(line: CommandLine): Promise<Result<string, StartFailure>> {
   return ok(`Conclave is ready: ${address}\nThis address opens once. For another: ${open}`);
 }
 
-function keepRunning({ fault, broken, stop }: RunningService): void {
+function keepRunning({ fault, broken, stop }: RunningService, log: Terminal): void {
   // As in the worker, a bug is reported and the engine continues.
   process.on('uncaughtException', fault);
   process.on('unhandledRejection', fault);
@@ -108,9 +118,10 @@ function keepRunning({ fault, broken, stop }: RunningService): void {
   for (const output of [process.stdout, process.stderr]) output.on('error', () => undefined);
   let stopping: Promise<never> | null = null;
   const exit = (code: number) => {
+    if (stopping === null) log.say('Conclave is stopping.');
     setTimeout(() => process.exit(1), stopTimeout);
     stopping ??= stop().then(() => process.exit(code));
   };
   for (const signal of stopSignals) process.on(signal, () => exit(0));
-  void broken.then(terminal.explain).then(() => exit(1));
+  void broken.then(log.explain).then(() => exit(1));
 }

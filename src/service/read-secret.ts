@@ -6,11 +6,15 @@ import { readSmallFile } from './nats/small-file';
 
 export function readSecret(
   flags: ServiceFlags,
-  flag: 'webhook-file' | 'webhook-auth-file' | 'token-file',
-  variable: string | undefined,
+  flag: 'webhook-file' | 'webhook-auth-file' | 'token-file' | 'oidc-client-secret-file',
+  variable?: string,
 ): Result<string | null, StartFailure> {
   const path = flags[flag];
-  if (path === undefined) return ok(variable?.trim() || null);
+  return path === undefined ? ok(variable?.trim() || null) : readSecretFile(path, flag);
+}
+
+/** The path is not quoted, because it may be the secret itself. */
+export function readSecretFile(path: string, flag: keyof ServiceFlags): Result<string, StartFailure> {
   const file = readSmallFile(path, 'file');
   if (file.ok) return ok(decodeText(file.value).trim());
   return err({

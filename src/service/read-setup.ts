@@ -4,6 +4,7 @@ import { readClusters, type ClusterSetups } from './clusters/read-clusters';
 import type { StateLocation } from './clusters/service-state';
 import type { CommandLine, ServiceFlags } from './command-line';
 import type { StartFailure } from './failure';
+import { newContentTotal, type ContentTotal } from './guard/content-ledger';
 import { readPages } from './http/pages';
 import { stateLocation } from './open-address';
 import { readStandingCode } from './settings';
@@ -23,6 +24,7 @@ export interface ServiceSetup extends Pick<Program, 'build' | 'script'> {
   readonly pages: ReadonlyMap<string, Buffer>;
   readonly state: StateLocation;
   readonly port: number;
+  readonly contentTotal: ContentTotal;
 }
 
 /** What the installed program is made of. */
@@ -35,12 +37,12 @@ export interface Program {
 
 /** Changes nothing, so bad input leaves no state folder behind. */
 export function readSetup(
-  { flags, port }: CommandLine,
+  { flags, port }: Omit<CommandLine, 'logFormat'>,
   env: NodeJS.ProcessEnv,
   { build, pagesFolder, script }: Program,
   terminal: Terminal,
 ): Result<ServiceSetup, StartFailure> {
-  const access = readAccess(flags, terminal);
+  const access = readAccess(flags, env, terminal);
   if (!access.ok) return access;
   const clusters = readClusters(flags, env, terminal);
   if (!clusters.ok) return clusters;
@@ -77,5 +79,6 @@ export function readSetup(
     pages: pages.value,
     state: stateLocation(flags, env),
     port,
+    contentTotal: newContentTotal(),
   });
 }

@@ -3,7 +3,7 @@ import { MessageChannel } from 'node:worker_threads';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { WebSocket } from 'ws';
 import { linkOver, type ServiceCalls } from './clusters/calls';
-import { renderMetrics } from './metrics';
+import { renderMetrics } from './metrics/metrics';
 import { maxSilence, ServedCluster } from './served-cluster';
 
 /** A cluster that takes no call until it is released. */
@@ -16,6 +16,7 @@ function busyCluster() {
   const served = new ServedCluster(port1, {
     id: 'eu',
     label: 'eu',
+    labelInRoles: 'eu',
     frameOrigins: [],
     settings: { accountPrefix: '' },
     state: { requireLock: vi.fn(), fault: vi.fn(), noteFault: vi.fn() },

@@ -1,12 +1,13 @@
 import type { MessagePort, Worker } from 'node:worker_threads';
 import type { WebSocket } from 'ws';
+import type { AccountId } from '../domain/base/ids';
 import { localMs, type DurationMs } from '../domain/base/time';
 import type { Person } from '../domain/session/access/roles';
 import type { ClusterTag, ListedCluster } from '../domain/session/installation/served-clusters';
 import { linkOver, type ClusterCalls, type Remote, type ServiceCalls } from './clusters/calls';
 import { unknownState, type ListedState } from './clusters/cluster-list';
 import { lineOver, type PageLine } from './http/page-line';
-import { metricsOf, type ClusterMetrics } from './metrics';
+import { metricsOf, type ClusterMetrics } from './metrics/metrics';
 import type { ClusterConfig } from './settings';
 import type { LockedFolder } from './state/state-folder';
 import type { Terminal } from './terminal';
@@ -16,6 +17,7 @@ export const maxSilence: DurationMs = 8000;
 
 export interface ServedClusterDeps extends ClusterTag, ClusterConfig {
   readonly state: Pick<LockedFolder, 'requireLock' | 'fault' | 'noteFault'>;
+  readonly labelInRoles: string;
   readonly terminal: Terminal;
   readonly fault: (error: unknown) => void;
 }
@@ -24,6 +26,8 @@ export interface ServedClusterDeps extends ClusterTag, ClusterConfig {
 export class ServedCluster implements ClusterTag {
   readonly id: string;
   readonly label: string | null;
+  /** Its label, also if the service has no other cluster. */
+  readonly labelInRoles: string;
   /** The origins that may frame its `embed.html`. */
   readonly frameOrigins: readonly string[];
   /** Its `accountPrefix` leads every account to the same API, so it can have no tenants. */
@@ -31,15 +35,17 @@ export class ServedCluster implements ClusterTag {
   readonly calls: Remote<ClusterCalls>;
   readonly #fault: ServedClusterDeps['fault'];
   readonly #pages = new Map<number, PageLine>();
+  readonly #tenantSockets = new Map<AccountId, Set<WebSocket>>();
   #lastPage = 0;
   #reported: { readonly state: ListedState; readonly at: number } | null = null;
 
   constructor(
     port: MessagePort | Worker,
-    { id, label, frameOrigins, settings, state, terminal, fault }: ServedClusterDeps,
+    { id, label, labelInRoles, frameOrigins, settings, state, terminal, fault }: ServedClusterDeps,
   ) {
     this.id = id;
     this.label = label;
+    this.labelInRoles = labelInRoles;
     this.frameOrigins = frameOrigins;
     this.hasSharedPrefix = !settings.accountPrefix.includes('{account}');
     this.#fault = fault;
@@ -74,15 +80,22 @@ export class ServedCluster implements ClusterTag {
   /** Serves an admitted page. Closing it stops its requests and jobs, whether or not the page ever confirms. */
   servePage(socket: WebSocket, build: string | null, person: Person): PageLine['close'] {
     const page = (this.#lastPage += 1);
-    const line = lineOver(socket, person, {
-      receive: (data) => this.calls.fromPage(page, data).catch(this.#fault),
+    const listener = {
+      receive: (data: unknown) => this.calls.fromPage(page, data).catch(this.#fault),
       end: () => {
         if (this.#pages.delete(page)) this.calls.endPage(page).catch(this.#fault);
       },
-    });
+    };
+    const line = lineOver(socket, person, listener, person.account && this.#socketsOf(person.account));
     this.#pages.set(page, line);
     this.calls.openPage(page, person, build).catch(this.#fault);
     return line.close;
+  }
+
+  #socketsOf(account: AccountId): Set<WebSocket> {
+    const sockets = this.#tenantSockets.get(account) ?? new Set();
+    this.#tenantSockets.set(account, sockets);
+    return sockets;
   }
 }
 

@@ -1,5 +1,7 @@
 import { ok, type Result } from '../lib/result';
+import { BrowserSessions } from './access/browser-sessions';
 import { Gate } from './access/gate';
+import { browserTokens } from './access/secrets';
 import { siteOf } from './access/site';
 import { waysForPeople } from './access/ways-in';
 import { openClusters } from './clusters/open-clusters';
@@ -9,6 +11,8 @@ import { frameWay } from './frames/frame-way';
 import { listen } from './http/listen';
 import { PageSockets } from './http/page-sockets';
 import { route } from './http/routes';
+import { AccessLog } from './log/access-log';
+import { openOidc } from './oidc/oidc-way';
 import type { ServiceSetup } from './read-setup';
 import type { Terminal } from './terminal';
 import { wallWay } from './walls/wall-way';
@@ -47,13 +51,22 @@ export async function startService(
   const { url } = site;
   walls.provision(setup.wallCode, clusters[0].id);
   const frameTokens = new FrameTokens(Date.now);
-  const gate = new Gate(
-    site,
-    [frameWay(frameTokens), wallWay(site, walls), ...waysForPeople(site, stateFolder, setup, terminal)],
-    setup.metricsToken,
-  );
+  const log = new AccessLog(terminal, setup.access.proxies);
+  const sessions = new BrowserSessions(site, browserTokens(stateFolder), log);
+  const oidc = setup.access.oidc && openOidc(setup.access.oidc, site, sessions, terminal);
+  const forPeople = waysForPeople(sessions, stateFolder, setup, terminal, oidc?.way ?? null);
+  const gate = new Gate(site, [frameWay(frameTokens), wallWay(site, walls), ...forPeople], setup.metricsToken, log);
   const sockets = new PageSockets(gate, clusters);
-  const routes = { pages: setup.pages, gate, sockets, clusters, walls, frameTokens, terminal };
+  const routes = {
+    pages: setup.pages,
+    gate,
+    sockets,
+    clusters,
+    walls,
+    frameTokens,
+    terminal,
+    oidc: oidc?.flow ?? null,
+  };
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head).catch(fault));
   server.on('request', (request, response) => {
     route(routes, request, response).catch((error: unknown) => {

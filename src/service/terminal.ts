@@ -1,30 +1,41 @@
 import type { StartFailure } from './failure';
 
+/** What the log says about a line besides its text. See docs/operate/logs.md. */
+export interface LogFacts extends Readonly<Record<string, string | number | undefined>> {
+  readonly event?: 'start' | 'connection' | 'incident' | 'sign-in' | 'sign-out' | 'refusal' | 'action' | 'frame-token';
+  readonly person?: string | undefined;
+  /** The cluster's label, if the service has several. */
+  readonly context?: string | undefined;
+}
+
 /** Where the service reports to whoever started it. */
 export interface Terminal {
-  readonly say: (text: string) => void;
-  readonly warn: (text: string) => void;
-  readonly explain: (failure: StartFailure) => void;
+  readonly say: (text: string, facts?: LogFacts) => void;
+  readonly warn: (text: string, facts?: LogFacts) => void;
+  readonly explain: (failure: StartFailure, facts?: LogFacts) => void;
 }
 
 export const processTerminal: Terminal = {
-  say: (text) => console.log(harmless(text)),
-  warn: (text) => console.error(harmless(text)),
-  explain: ({ problem, next }) => console.error(harmless(`${problem}\n${next}`)),
+  say: (text, facts) => console.log(plainText(text, facts)),
+  warn: (text, facts) => console.error(plainText(text, facts)),
+  explain: ({ problem, next }, facts) => console.error(plainText(`${problem}\n${next}`, facts)),
 };
 
-/** Starts each line with a cluster's label, if it has one. */
-export function terminalOf(label: string | null, terminal: Terminal): Terminal {
-  if (label === null) return terminal;
-  const named = (text: string) => text.replaceAll(/^/gm, () => `[${label}] `);
+/** Marks each line with a cluster's label, if it has one. */
+export function terminalOf(context: string | null, terminal: Terminal): Terminal {
+  return context === null ? terminal : withFacts({ context }, terminal);
+}
+
+export function withFacts(common: LogFacts, terminal: Terminal): Terminal {
   return {
-    say: (text) => terminal.say(named(text)),
-    warn: (text) => terminal.warn(named(text)),
-    explain: ({ problem, next }) => terminal.explain({ problem: named(problem), next: named(next) }),
+    say: (text, facts) => terminal.say(text, { ...common, ...facts }),
+    warn: (text, facts) => terminal.warn(text, { ...common, ...facts }),
+    explain: (failure, facts) => terminal.explain(failure, { ...common, ...facts }),
   };
 }
 
 /** Names come from the cluster, and must not control the terminal. */
-function harmless(text: string): string {
-  return text.replaceAll(/[^\P{Cc}\n]/gu, ' ');
+function plainText(text: string, { context }: LogFacts = {}): string {
+  const labelled = context === undefined ? text : text.replaceAll(/^/gm, () => `[${context}] `);
+  return labelled.replaceAll(/[^\P{Cc}\n]/gu, ' ');
 }

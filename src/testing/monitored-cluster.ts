@@ -9,6 +9,7 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { openCluster } from '../service/clusters/open-cluster';
 import { readClusters } from '../service/clusters/read-clusters';
 import type { ServiceFlags } from '../service/command-line';
+import { newContentTotal } from '../service/guard/content-ledger';
 import { lockStateFolder } from '../service/state/state-folder';
 import type { Terminal } from '../service/terminal';
 import { valueOf } from './nats-home';
@@ -60,6 +61,7 @@ export async function serveCluster(flags: ServiceFlags, env: NodeJS.ProcessEnv =
     label: null,
     build: 'test',
     webhook: null,
+    contentTotal: newContentTotal(),
     terminal,
   });
   let stopped: Promise<void> | undefined;

@@ -99,12 +99,10 @@ export async function watchKeys(
   }
 }
 
-/** All retained revisions of a key, oldest first. */
-export async function keyHistory(keys: BucketKeys, key: string): Promise<readonly StoredKey[]> {
-  const entries: StoredKey[] = [];
+/** Calls `take` with all retained revisions of a key, oldest first. */
+export async function keyHistory(keys: BucketKeys, key: string, take: (entry: StoredKey) => void): Promise<void> {
   const view = await keys.matching(key);
-  for await (const entry of await view.history({ key: standIn })) entries.push(entry);
-  return entries;
+  for await (const entry of await view.history({ key: standIn })) take(entry);
 }
 
 /**

@@ -123,8 +123,9 @@ describe('a key revision', () => {
       },
     };
     const { transport } = keysWorld({ history: () => Promise.resolve(keys.history()) });
-    const read = await withKeys(transport, place, 'read', (bucket) => keyHistory(bucket, 'k'));
-    expect(read).toEqual({ ok: true, value: states });
+    const read: unknown[] = [];
+    await withKeys(transport, place, 'read', (bucket) => keyHistory(bucket, 'k', (entry) => read.push(entry)));
+    expect(read).toEqual(states);
   });
 });
 

@@ -193,6 +193,8 @@ export interface ConnectOptions {
   readonly pingIntervalMs?: DurationMs;
   /** Maximum size of one decompressed reply. Default: 64 MiB. */
   readonly maxReplyBytes?: number;
+  /** It carries the contents of streams, and gives way to the service's other connections. */
+  readonly isBulk?: boolean;
 }
 
 export type LinkProblemCode =

@@ -1,4 +1,6 @@
+import type { OverBudget } from '../domain/account/queries/content-budget';
 import type { OpError } from '../domain/session/access/errors';
+import { formatBytes } from '../text/format';
 import type { Translate } from '../ui/translate';
 
 /** Why the service has not run a request, as a sentence. `null`: the error is of another kind. */
@@ -7,4 +9,8 @@ export function describeServiceRefusal(t: Translate, error: OpError): string | n
   if (error.code === 'refused' && (error.reason === 'auditNotSaved' || error.reason === 'auditNotTaken'))
     return t(`client:notSent.${error.reason}`);
   return error.code === 'malformed' || error.code === 'tooMany' ? t(`shell:notRun.${error.code}`) : null;
+}
+
+export function describeOverBudget(t: Translate, { of, limitBytes }: OverBudget): string {
+  return t(`shell:overBudget.${of}`, { limit: formatBytes(limitBytes) });
 }

@@ -27,6 +27,8 @@ export function ClusterSwitch({ isCompact }: { readonly isCompact: boolean }) {
   const { mark } = useWorstState();
   const { clusters, isStale } = useClusterList();
   const others = othersSummary(t, isStale ? [] : clusters.filter(({ id }) => id !== own));
+  // A person may have a role in this one only.
+  const isAlone = clusters.length === 1;
   return (
     <Popover
       label={t('clusters:title')}
@@ -36,7 +38,7 @@ export function ClusterSwitch({ isCompact }: { readonly isCompact: boolean }) {
           type="button"
           {...props}
           aria-label={joinFacts([t('clusters:switch'), literal(name), t(`clusters:state.${mark}`)])}
-          aria-describedby={note}
+          aria-describedby={isAlone ? undefined : note}
           className={clsx(
             'grid w-full items-center gap-x-2.5 gap-y-1 rounded-control border border-line-strong px-2 py-1.5 text-left hover:bg-raised',
             isCompact ? 'grid-cols-[auto_minmax(0,1fr)_fit-content(50%)_auto]' : 'grid-cols-[auto_minmax(0,1fr)_auto]',
@@ -49,6 +51,7 @@ export function ClusterSwitch({ isCompact }: { readonly isCompact: boolean }) {
           <ChevronDown size={14} aria-hidden className="-col-end-1 row-start-1 text-text-2" />
           <span
             id={note}
+            hidden={isAlone}
             className={clsx(
               'type-small flex min-w-0 items-center gap-2.5',
               !isCompact && 'col-span-3',

@@ -5,12 +5,20 @@ import { TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 
+interface SignInFormProps {
+  readonly method: 'password' | 'token';
+  /** No other way in is offered before it. */
+  readonly isPrimary: boolean;
+}
+
 /** The fields are uncontrolled, because some password managers fill them without events. */
-export function SignInForm({ method }: { readonly method: 'password' | 'token' }) {
+export function SignInForm({ method, isPrimary }: SignInFormProps) {
   const { t } = useTranslation();
   const form = useRef<HTMLFormElement>(null);
   const [state, setState] = useState<SignInFault | 'sending' | null>(null);
-  useEffect(() => form.current?.querySelector('input')?.focus(), []);
+  useEffect(() => {
+    if (isPrimary) form.current?.querySelector('input')?.focus();
+  }, [isPrimary]);
 
   const submit = async (event: SubmitEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -54,7 +62,12 @@ export function SignInForm({ method }: { readonly method: 'password' | 'token' }
           title={t(`service:form.fault.${state.kind === 'wrong' ? method : state.kind}`, { seconds: state.seconds })}
         />
       )}
-      <Button type="submit" look="primary" className="self-start" aria-busy={state === 'sending'}>
+      <Button
+        type="submit"
+        {...(isPrimary && { look: 'primary' })}
+        className="self-start"
+        aria-busy={state === 'sending'}
+      >
         {t(state === 'sending' ? 'service:form.sending' : 'service:form.submit')}
       </Button>
     </form>

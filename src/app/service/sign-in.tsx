@@ -1,8 +1,9 @@
 import { useState, type ReactNode } from 'react';
+import { oidcPaths } from '../../domain/session/access/sign-in';
 import type { AccessDenial } from '../../state/sign-in/service-access';
 import { useSignInOffer, type SignInOffer } from '../../state/sign-in/sign-in-offer';
 import { literal } from '../../text/literal';
-import { Button } from '../../ui/button';
+import { Button, ButtonLink } from '../../ui/button';
 import { CodeBlock } from '../../ui/code-block';
 import { Notice } from '../../ui/notice';
 import { Segmented } from '../../ui/segmented';
@@ -16,7 +17,8 @@ export function SignIn({ denial }: { readonly denial: PersonDenial }) {
   const { t } = useTranslation();
   const offer = useSignInOffer();
   const [chosen, choose] = useState<'password' | 'token' | null>(null);
-  const forms = offer.methods.filter((method) => method !== 'proxy');
+  const forms = offer.methods.filter((method) => method === 'password' || method === 'token');
+  const hasProvider = offer.methods.includes('oidc');
   const method = forms.find((one) => one === chosen) ?? forms[0];
   if (offer.cause === 'proxyEnded')
     return (
@@ -33,10 +35,14 @@ export function SignIn({ denial }: { readonly denial: PersonDenial }) {
       </DenialNotice>
     );
   // A form needs no explanation.
-  const isPlain = denial === 'notSignedIn' && offer.cause === null && method !== undefined;
+  const isPlain = denial === 'notSignedIn' && offer.cause === null && (method !== undefined || hasProvider);
   return (
     <>
       {!isPlain && <DenialNotice denial={denial} offer={offer} />}
+      {hasProvider && <ProviderSignIn denial={denial} offer={offer} />}
+      {hasProvider && method !== undefined && (
+        <p className="border-t border-line pt-4 text-text-2">{t('service:withoutProvider')}</p>
+      )}
       {method !== undefined && forms.length > 1 && (
         <Segmented
           label={t('service:form.method')}
@@ -45,7 +51,7 @@ export function SignIn({ denial }: { readonly denial: PersonDenial }) {
           onChoose={choose}
         />
       )}
-      {method !== undefined && <SignInForm key={method} method={method} />}
+      {method !== undefined && <SignInForm key={method} method={method} isPrimary={!hasProvider} />}
       <details className="text-text-2">
         <summary className="type-small cursor-pointer">{t('service:forOwner')}</summary>
         <div className="mt-2 flex flex-col gap-2">
@@ -56,18 +62,44 @@ export function SignIn({ denial }: { readonly denial: PersonDenial }) {
   );
 }
 
+function ProviderSignIn({ denial, offer: { cause } }: Omit<DenialNoticeProps, 'children'>) {
+  const { t } = useTranslation();
+  // The provider's own session would only bring back the same person.
+  const isAfresh = denial === 'signedOut' || cause === 'noRole';
+  const start = () => {
+    const query = new URLSearchParams({ return: location.href, ...(isAfresh && { afresh: '' }) });
+    location.assign(`.${oidcPaths.start}?${query.toString()}`);
+  };
+  return (
+    <Button look="primary" className="self-start" onClick={start}>
+      {t(cause === 'noRole' ? 'service:asSomeoneElse' : 'service:withProvider')}
+    </Button>
+  );
+}
+
 interface DenialNoticeProps {
   readonly denial: PersonDenial;
   readonly offer: SignInOffer;
   readonly children?: ReactNode;
 }
 
-function DenialNotice({ denial, offer: { cause, methods, name }, children }: DenialNoticeProps) {
+function DenialNotice({ denial, offer: { cause, methods, name, clusters }, children }: DenialNoticeProps) {
   const { t } = useTranslation();
-  const reason = cause ?? (denial === 'notSignedIn' && methods.includes('proxy') ? 'noIdentity' : denial);
+  const reason =
+    (clusters.length > 0 ? 'noRoleHere' : cause) ??
+    (denial === 'notSignedIn' && methods.includes('proxy') ? 'noIdentity' : denial);
   return (
     <Notice tone={reason === 'signedOut' ? 'ok' : 'warn'} announce title={t(`service:denial.${reason}.title`)}>
       <p className="wrap-anywhere">{t(`service:denial.${reason}.body`, { name: literal(name) })}</p>
+      {clusters.length > 0 && (
+        <div className="flex flex-wrap gap-2">
+          {clusters.map(([id, label]) => (
+            <ButtonLink key={id} href={`../${id}/`}>
+              {literal(label)}
+            </ButtonLink>
+          ))}
+        </div>
+      )}
       {children}
     </Notice>
   );

@@ -9,6 +9,7 @@ import { Chip } from '../../ui/chip';
 import { Tooltip } from '../../ui/tooltip';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
+import { expectedServers } from './expected-servers';
 import { recentUndecodable } from './undecodable-replies';
 
 /** Maximum number of undecodable responses listed in detail. */
@@ -28,14 +29,16 @@ export function RespondingServers() {
   if (round === null) return null;
   const unread = recentUndecodable(cluster?.rounds ?? [], round.endedAt);
   const have = round.answered.length + round.late.length;
-  const all = round.unresponsive.length === 0 && have >= round.expected;
+  const expected = expectedServers(round, cluster?.metas ?? []);
+  const all = round.unresponsive.length === 0 && have >= expected;
   const unknown = staleness !== null || round.interrupted;
   const late = unknown ? [] : round.late;
   const calm = late.length === 0 ? 'ok' : 'unknown';
   const tone = unknown ? 'unknown' : all && unread.length === 0 ? calm : 'warn';
   const names = unknown ? '' : formatList(round.unresponsive.map(literal), 'comma');
   const missing = [
-    ...(all ? [] : [t('shell:notResponding', { names })]),
+    ...(names === '' ? [] : [t('shell:notResponding', { names })]),
+    ...(!all && names === '' ? [t('shell:notRespondingUnnamed')] : []),
     ...(late.length === 0 ? [] : [t('shell:lateServers', { names: formatList(late.map(literal), 'comma') })]),
   ];
   const known = missing.length === 0 ? [t('shell:allResponded')] : missing;
@@ -55,7 +58,7 @@ export function RespondingServers() {
       >
         <Chip tone={tone}>
           <span className="text-text-2">
-            {t('shell:responding', { have: formatCount(unknown ? null : have), of: round.expected })}
+            {t('shell:responding', { have: formatCount(unknown ? null : have), of: expected })}
           </span>
           {!all && names !== '' && (
             <span className="hidden max-w-32 gap-1.5 lg:flex">

@@ -12,11 +12,19 @@ import {
 } from '../../domain/account/queries/consume';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import { serverMs, type DurationMs } from '../../domain/base/time';
-import { err, ok } from '../../lib/result';
-import { pull, sendOnce, subjectOf, type PulledMessage, type PullEnd } from '../../transport/account-client';
+import { err, mapValue, ok } from '../../lib/result';
+import {
+  pull,
+  sendOnce,
+  subjectOf,
+  type PulledMessage,
+  type PullEnd,
+  type PullRequest,
+} from '../../transport/account-client';
 import type { PipelineDeps } from '../deps';
 import { failureOf, type Queried } from './api-request';
 import { clientFailure, ownConnection } from './own-connection';
+import { batchBytes } from './scan-forward';
 
 /** The consumer leader confirms within about 10 ms (ms). */
 const settleDeadline: DurationMs = 5000;
@@ -46,13 +54,31 @@ export async function fetchNext(
     expiresMs: Math.min(Math.max(0, wait), maxFetchWaitSeconds * 1000),
     ...(group === null ? {} : { group: { group: group.name, ...(group.pin === null ? {} : { id: group.pin }) } }),
   };
-  const pulled = await pull(own ?? deps.transport, deps.clock, request, signal);
+  const pulled = await pullWithin(batchBytes, request, (one) =>
+    pull(deps.senders.reaching(account), deps.clock, one, signal),
+  );
   if (!pulled.ok) return err(failureOf(pulled.error));
   const { messages, end } = pulled.value;
   const ended = endOf(end);
   const pinFromHeader = messages.at(-1)?.headers?.findLast(([name]) => name === pinHeader)?.[1];
   const pin = ended.end === 'unpinned' ? null : (pinFromHeader ?? group?.pin ?? null);
   return ok({ deliveries: messages.map(deliveryOf), ...ended, canSettle: own !== null, pin });
+}
+
+/** The server stops at the limit, so that nothing counts as delivered that does not arrive. One larger message passes. */
+async function pullWithin(
+  maxBytes: number,
+  request: PullRequest,
+  send: (request: PullRequest) => ReturnType<typeof pull>,
+): ReturnType<typeof pull> {
+  if (request.batch === 1) return send(request);
+  const pulled = await send({ ...request, maxBytes });
+  if (!pulled.ok || pulled.value.messages.length > 0 || pulled.value.end.kind !== 'status') return pulled;
+  const { end } = pulled.value;
+  const ofConsumer = Number(/MaxRequestMaxBytes of (\d+)/.exec(end.text)?.[1]);
+  if (ofConsumer < maxBytes) return pullWithin(ofConsumer, request, send);
+  if (endOf(end).end !== 'byteLimit') return pulled;
+  return mapValue(await send({ ...request, batch: 1 }), (one) => (one.end.kind === 'complete' ? { ...one, end } : one));
 }
 
 /** Sends the acknowledgement for a delivery once, and waits for the consumer leader to confirm it. */
@@ -79,6 +105,7 @@ const ends: readonly (readonly [code: number, pattern: RegExp, end: FetchEnd])[]
   [409, /^Consumer Deleted/i, 'consumerDeleted'],
   [409, /^Leadership Change|^Server Shutdown/i, 'leaderChanged'],
   [409, /MaxAckPending|^Exceeded Max ?Ack/i, 'ackPendingFull'],
+  [409, /^Message Size Exceeds MaxBytes/i, 'byteLimit'],
   [423, /./, 'unpinned'],
 ];
 

@@ -7,30 +7,36 @@ import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
 import type { Queried } from './api-request';
 import { backupJob } from './backup';
+import { leaseFor, memoryFor, overContentLink } from './content-access';
 import { downloadJob } from './download';
 import { Jobs, type JobStarter } from './jobs';
 import { keysJob } from './keys';
-import { publishMany } from './publish';
+import { publishMany, seriesWindow } from './publish';
 import { restoreJob } from './restore';
+import { batchBytes } from './scan-forward';
 import { uploadJob } from './upload';
 
 /** The jobs of each page. No page can read or stop those of another. */
 const pages = new WeakMap<QueryingPage, Jobs>();
 
 function jobsOf(deps: PipelineDeps, page: QueryingPage): Jobs {
-  const jobs = pages.get(page) ?? new Jobs(deps.clock, page.closed);
+  const jobs = pages.get(page) ?? new Jobs(deps.clock, page.closed, deps.contents?.budget);
   pages.set(page, jobs);
   return jobs;
 }
 
-export function startJob(
-  deps: PipelineDeps,
-  order: JobRequest,
-  page: QueryingPage,
-): Result<JobId, AccountQueryFailure> {
+export async function startJob(deps: PipelineDeps, order: JobRequest, page: QueryingPage): Queried<JobId> {
+  const apart = order.kind === 'restore' ? ok(deps) : await overContentLink(deps, order.args);
+  if (!apart.ok) return apart;
   if (page.closed.aborted) return err({ kind: 'aborted' });
-  const begin = beginOf(deps, order, page);
+  const begin = beginOf(apart.value, order, page);
   if (!begin.ok) return begin;
+  const lease = order.kind === 'restore' ? null : leaseFor(deps, page, order.args);
+  const refusal = lease?.grow(memoryFor(windowOf(order)));
+  if (refusal) {
+    lease?.release();
+    return err(refusal);
+  }
   const { person = null, tenant } = page.service ?? {};
   const list = (driver: RunDriver, report: JobReport) => {
     const stream = 'stream' in order.args ? order.args.stream : 'stream' in report && report.stream;
@@ -39,7 +45,15 @@ export function startJob(
     const head = { account: streamPlace(stream).account, person, byTenant: tenant !== undefined };
     deps.listRun?.({ ...head, task: { kind: order.kind, stream }, startedAt: deps.clock.now() }, driver);
   };
-  return ok(jobsOf(deps, page).start(begin.value, list));
+  const job = jobsOf(deps, page).start(begin.value, list);
+  void lastUpdate(page, job).then(lease?.release);
+  return ok(job);
+}
+
+/** The bytes that a job has on their way at one time. A list of keys pays for its rows as it grows. */
+function windowOf(order: JobRequest): number {
+  if (order.kind === 'keys') return 0;
+  return order.kind === 'publishMany' ? seriesWindow(order.args).bytes : batchBytes;
 }
 
 export async function readJob(
@@ -65,7 +79,7 @@ function beginOf(deps: PipelineDeps, order: JobRequest, page: QueryingPage): Res
     case 'publishMany':
       return publishMany(deps, order.args);
     case 'keys':
-      return keysJob(deps, order.args);
+      return keysJob(deps, order.args, page);
     case 'upload':
       return uploadJob(deps, order.args);
     case 'download':

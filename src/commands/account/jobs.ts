@@ -1,4 +1,5 @@
 import type { JobEnd, JobId, JobReport, JobUpdate } from '../../domain/account/queries/client-queries';
+import type { ContentBudget } from '../../domain/account/queries/content-budget';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { approximate } from '../../domain/base/count';
 import type { DurationMs } from '../../domain/base/time';
@@ -13,13 +14,18 @@ const expireAfter: DurationMs = 60_000;
 const longPollTimeout: DurationMs = 10_000;
 /** Minimum time between responses (ms). Updates are batched so that the page is not flooded. */
 const minResponseInterval: DurationMs = 150;
+/** A report of more updates than this can be large, as that of a list of keys is. */
+const bulkUpdates = 100;
+
+/** A job's revision before its first update. */
+export const firstRevision = 1;
 
 /** What a job receives when it starts. */
 export interface JobContext {
   /** Aborted to stop the job. It then ends by itself once the outcome of its in-flight requests is known. */
   readonly signal: AbortSignal;
-  /** Call on every update. Returns the new revision number. */
-  readonly changed: () => number;
+  /** Call on every update, or once for several. */
+  readonly changed: (updates?: number) => void;
   /** Resolves after this long (ms), or when the signal aborts. */
   readonly pause: (ms: DurationMs) => Promise<void>;
 }
@@ -38,7 +44,9 @@ interface StartedJob {
 export type JobStarter = (context: JobContext) => StartedJob;
 
 interface RunningJob {
-  readonly begun: StartedJob;
+  report: StartedJob['report'];
+  /** The revision that its page last asked from. */
+  readAfter: number;
   readonly stop: (end: JobEnd) => void;
   readonly news: Set<() => void>;
   revision: number;
@@ -54,7 +62,11 @@ export class Jobs {
   #last: JobId;
 
   /** `closed`: aborted when the page is gone, which stops all jobs. */
-  constructor(clock: CommandDeps['clock'], closed: AbortSignal) {
+  constructor(
+    clock: CommandDeps['clock'],
+    closed: AbortSignal,
+    private readonly budget?: ContentBudget,
+  ) {
     this.#clock = clock;
     // A page that has reconnected still knows the ids of the jobs it lost, and must not stop a new job with one.
     this.#last = Math.floor(clock.now());
@@ -74,24 +86,24 @@ export class Jobs {
       abort.abort();
     };
     const news = new Set<() => void>();
-    const changed = () => {
-      job.revision += 1;
+    const changed = (updates = 1) => {
+      job.revision += updates;
       for (const notify of [...news]) notify();
-      return job.revision;
     };
     const begun = begin({ signal: abort.signal, changed, pause: (ms) => sleep(this.#clock, ms, abort.signal) });
     const job: RunningJob = {
-      begun,
+      report: begun.report,
+      readAfter: 0,
       stop,
       news,
-      revision: 1,
+      revision: firstRevision,
       end: null,
       answeredAt: 0,
       cancelUnread: () => undefined,
     };
     this.#jobs.set(id, job);
     this.#expect(id, job);
-    const report = () => begun.report(job.revision).report;
+    const report = () => job.report(job.revision).report;
     const status = (): RunStatus => ({
       state: job.end ? 'done' : abort.signal.aborted ? 'cancelling' : 'running',
       progress: progressOf(report()),
@@ -105,6 +117,9 @@ export class Jobs {
       .catch((): AccountQueryFailure => ({ kind: 'unreadable' }))
       .then((failure) => {
         undo();
+        // Lets go of what the job holds, such as a body or keys, which no budget counts any more.
+        const last = { report: job.report(job.readAfter).report };
+        job.report = () => last;
         if (failure === 'done') job.end = { kind: 'done' };
         else job.end = abort.signal.aborted || failure === null ? state.end : { kind: 'failed', failure };
         changed();
@@ -117,12 +132,14 @@ export class Jobs {
     const job = this.#jobs.get(id);
     if (job === undefined) return null;
     this.#expect(id, job);
+    job.readAfter = after;
     if (job.revision <= after && job.end === null) await this.#news(job, signal);
     const rest = job.end === null ? job.answeredAt + minResponseInterval - this.#clock.now() : 0;
     if (rest > 0) await sleep(this.#clock, rest, signal);
+    if (this.budget && job.revision - after > bulkUpdates) await this.budget.turn();
     job.answeredAt = this.#clock.now();
-    const { revision, end, begun } = job;
-    const { report, upTo = revision } = begun.report(after);
+    const { revision, end } = job;
+    const { report, upTo = revision } = job.report(after);
     return { revision: upTo, report, end: upTo === revision ? end : null };
   }
 
@@ -137,7 +154,7 @@ export class Jobs {
       job.news.add(check);
       check();
     });
-    return { revision: job.revision, report: job.begun.report(job.revision).report, end: job.end };
+    return { revision: job.revision, report: job.report(job.revision).report, end: job.end };
   }
 
   stop(id: JobId): void {

@@ -14,7 +14,7 @@ export function ownConnection(deps: PipelineDeps, account: AccountId): Result<Tr
   return transport.state === 'live' ? ok(transport) : err({ kind: 'notLive' });
 }
 
-interface OwnBucket {
+export interface OwnBucket {
   readonly transport: Transport;
   readonly place: BucketAddress;
 }

@@ -1,3 +1,4 @@
+import type { ContentBudget } from '../../domain/account/queries/content-budget';
 import {
   fillTemplate,
   headerFault,
@@ -27,8 +28,8 @@ import { planRollup } from './rollup';
 
 /** Leaders acknowledge within about 10 ms, or within a second or two after an election (ms). */
 const ackDeadline: DurationMs = 5000;
-/** Maximum messages awaiting acknowledgement at a time. */
-const maxUnacknowledged = 64;
+/** What may await acknowledgement at a time. */
+const maxUnacknowledged = { messages: 64, bytes: 2 * 1024 * 1024 } as const;
 /** After this many consecutive failures, the stream is rejecting messages or is gone. An election ends much sooner. */
 const maxFailures = 40;
 /** Pause after a failure (ms). Until a leader is elected, publishing fails immediately with no responders. */
@@ -81,13 +82,24 @@ async function send(deps: PipelineDeps, transport: Transport, stream: string, pu
   return err(ack.error.kind === 'refused' ? refusalOf(ack.error) : { kind: 'outcomeUnknown' });
 }
 
+/** What a series has on its way at one time: at least one message. */
+export function seriesWindow({ body, headers, count }: PublishManyArgs): {
+  readonly messages: number;
+  readonly bytes: number;
+} {
+  const sample = fillTemplate(body + headers.join(), { n: maxPublishCount, time: new Date(0).toISOString() });
+  const size = new TextEncoder().encode(sample).length;
+  const messages = Math.max(1, Math.min(count, maxUnacknowledged.messages, Math.floor(maxUnacknowledged.bytes / size)));
+  return { messages, bytes: messages * size };
+}
+
 /** Publishes a series of messages, each once. */
 export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<JobStarter, AccountQueryFailure> {
   const { account, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
   return ok(({ signal, changed, pause }) => {
-    const series = new PublishSeries(args, changed);
+    const series = new PublishSeries(args, changed, deps.contents?.budget);
     return {
       report: () => ({ report: series.report }),
       run: async () => {
@@ -123,6 +135,7 @@ class PublishSeries {
   constructor(
     private readonly args: PublishManyArgs,
     private readonly changed: () => void,
+    private readonly budget: ContentBudget | undefined,
   ) {
     const count = Math.min(args.count, maxPublishCount);
     this.#counts = {
@@ -150,10 +163,12 @@ class PublishSeries {
     signal: AbortSignal,
   ): Promise<AccountQueryFailure | null> {
     const { from, every } = this.args;
+    const atOnce = seriesWindow(this.args).messages;
     const isOver = () => signal.aborted || this.#failures >= maxFailures;
     for (let index = 0; index < this.#counts.count && !isOver(); index += 1) {
       const startedAt = now();
-      while (this.#waiting.size >= maxUnacknowledged) await Promise.race(this.#waiting);
+      while (this.#waiting.size >= atOnce) await Promise.race(this.#waiting);
+      if (this.budget && index % atOnce === 0) await this.budget.turn();
       if (isOver()) break;
       const publication = this.publication(from + index, now());
       const reason = subjectRefusal(subjects, publication.subject);

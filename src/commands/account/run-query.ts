@@ -10,6 +10,7 @@ import { requestStreamInfo, type Queried } from './api-request';
 import { readBackup } from './backup-file';
 import { fetchNext, settle } from './consume';
 import { requestConsumerInfo } from './consumer';
+import { readsContents, writesContents, type QueryHandler } from './content-access';
 import { deleted } from './deleted';
 import { readJob, startJob, stopJob } from './job-ops';
 import { keyHistory, keyWrite } from './keys';
@@ -25,13 +26,6 @@ import { planRollup } from './rollup';
 import { sequenceAt } from './sequence-at';
 import { subjects } from './subjects';
 
-type QueryHandler<Args, Value> = (
-  deps: PipelineDeps,
-  args: Args,
-  signal: AbortSignal,
-  page: QueryingPage,
-) => Queried<Value>;
-
 type QueryHandlers = {
   readonly [Name in AccountQueryName]: QueryHandler<AccountQueries[Name]['args'], AccountQueries[Name]['value']>;
 };
@@ -42,29 +36,29 @@ const handlers: QueryHandlers = {
   accountLimits,
   streamConsumers,
   consumerDetail: (deps, { consumer }) => requestConsumerInfo(deps, consumer),
-  publish,
+  publish: writesContents(publish, ({ publication: { body, headers } }) => body.length + headers.join().length),
   rollupPlan: planRollup,
-  fetchNext,
+  fetchNext: readsContents(fetchNext),
   settle,
-  keyHistory,
-  keyWrite,
-  objectList,
+  keyHistory: readsContents(keyHistory),
+  keyWrite: writesContents(keyWrite, ({ write }) => (write.kind === 'put' ? write.value.length : 0)),
+  objectList: readsContents(objectList),
   objectDelete,
-  orphanedChunks: findOrphanedChunks,
+  orphanedChunks: readsContents(findOrphanedChunks),
   removeOwnerless: (deps, args) => removeOrphanedChunks(deps, args),
-  startJob: (deps, args, _signal, page) => Promise.resolve(startJob(deps, args, page)),
+  startJob: (deps, args, _signal, page) => startJob(deps, args, page),
   readJob,
   stopJob: (deps, args, _signal, page) => Promise.resolve(stopJob(deps, args, page)),
   readBackup: (_deps, args) => readBackup(args),
   restoreRemains: (deps, args, _signal, page) => findRestoreLeftovers(deps, args, page),
   freeRestoredName: (deps, args, _signal, page) => freeRestoredName(deps, args, page),
-  message,
-  messagePage,
-  messageSearch,
-  messageLines,
-  sequenceAt,
-  deleted,
-  subjects,
+  message: readsContents(message, 0),
+  messagePage: readsContents(messagePage),
+  messageSearch: readsContents(messageSearch),
+  messageLines: readsContents(messageLines),
+  sequenceAt: readsContents(sequenceAt, 0),
+  deleted: readsContents(deleted),
+  subjects: readsContents(subjects),
 };
 
 /** Runs an account query, with its entry in the audit log if it has one. */

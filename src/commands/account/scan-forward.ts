@@ -123,11 +123,14 @@ export async function scanLeader(
   let bytes = 0;
   let next: Count = from;
   let hops = true;
+  let largest = 1;
   while (found.length < maxMessages && bytes < maxBytes && compare(next, scan.upTo) <= 0) {
     if (signal.aborted) return err({ kind: 'aborted' });
     const queries: readonly MessageQuery[] = hops
       ? [{ seq: next, next_by_subj: filter === '' ? '>' : filter }]
-      : sequences(next, Math.min(parallel, maxMessages - found.length), scan.upTo).map((seq) => ({ seq }));
+      : sequences(next, Math.min(parallel, Math.ceil(maxBytes / largest), maxMessages - found.length), scan.upTo).map(
+          (seq) => ({ seq }),
+        );
     const answers = await Promise.all(queries.map((query) => getMessage(deps, place, query)));
     const failed = answers.find((answer) => !answer.ok);
     if (failed !== undefined) return failed;
@@ -135,6 +138,7 @@ export async function scanLeader(
     const [first] = messages;
     if (hops && (first === undefined || compare(first.seq, scan.upTo) > 0)) return ok({ messages: found, more: false });
     found.push(...messages);
+    largest = Math.max(largest, ...messages.map(({ body }) => body.length));
     bytes += messages.reduce((sum, { body }) => sum + body.length, 0);
     next = add(hops && first !== undefined ? first.seq : next, hops ? 1 : queries.length);
     hops = filter !== '' || messages.length === 0;

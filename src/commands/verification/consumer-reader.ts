@@ -79,7 +79,7 @@ async function pullBatch(context: ReadContext, name: string, batch: number, wind
   const request = { subject: subject(...prefix, 'CONSUMER', 'MSG', 'NEXT', place.name, name), batch, expiresMs: 0 };
   const limited = batch === 1 ? request : { ...request, maxBytes: window.bytes };
   const sentAt = deps.clock.now();
-  const pulled = await pull(deps.senders.own(place.account) ?? deps.transport, deps.clock, limited, signal);
+  const pulled = await pull(deps.senders.reaching(place.account), deps.clock, limited, signal);
   if (!pulled.ok) return err(hindranceOf(failureOf(pulled.error)));
   const { messages, end } = pulled.value;
   const isTooLarge = batch > 1 && messages.length === 0 && end.kind === 'status' && end.text.includes('MaxBytes');

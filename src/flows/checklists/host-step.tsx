@@ -4,7 +4,7 @@ import { hostCommand } from '../../text/findings/guides/host-commands';
 import { literal } from '../../text/literal';
 import { CodeBlock } from '../../ui/code-block';
 import { useTranslation } from '../../ui/translate';
-import { HostChoice, useHostKind } from '../../widgets/findings/guides/host-choice';
+import { HostChoice, useHostKind, useServerNamePrefix } from '../../widgets/findings/guides/host-choice';
 
 interface HostStepProps {
   readonly task: 'drain' | 'start';
@@ -16,10 +16,11 @@ interface HostStepProps {
 export function HostStep({ task, server, mode }: HostStepProps) {
   const { t } = useTranslation();
   const host = useHostKind();
+  const prefix = useServerNamePrefix();
   const name = { server: literal(server) };
   const staysDown = task === 'drain' && mode !== 'restart';
   // A deleted pod is back within seconds.
-  const command = staysDown && host === 'kubernetes' ? null : hostCommand(host, task, server);
+  const command = staysDown && host === 'kubernetes' ? null : hostCommand(host, task, server, prefix);
   return (
     <div data-testid="host-step" className="mt-3 flex max-w-2xl flex-col gap-2 wrap-anywhere text-text-2">
       <div className="flex flex-wrap items-center justify-between gap-2">

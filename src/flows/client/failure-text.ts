@@ -5,7 +5,7 @@ import { formatBytes } from '../../text/format';
 import { literal } from '../../text/literal';
 import { joinSentences } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
-import { describeServiceRefusal } from '../../widgets/service-refusal';
+import { describeOverBudget, describeServiceRefusal } from '../../widgets/service-refusal';
 
 /** Error codes that get a plain explanation in addition to the server's message. */
 const explainedErrorCodes = [
@@ -26,7 +26,10 @@ const explainedErrorCodes = [
 
 /** Describes why a request failed. The server's message is shown literally. */
 export function describeQueryFailure(t: Translate, failure: AccountQueryFailure | OpError): string {
-  if (!('kind' in failure)) return describeServiceRefusal(t, failure) ?? t('client:failure.lost');
+  if (!('kind' in failure))
+    return (
+      describeServiceRefusal(t, failure) ?? t(`client:failure.${failure.code === 'engineLost' ? 'cutOff' : 'lost'}`)
+    );
   switch (failure.kind) {
     case 'tooLarge':
       return t('client:failure.tooLarge', { limit: formatBytes(failure.limitBytes) });
@@ -38,6 +41,8 @@ export function describeQueryFailure(t: Translate, failure: AccountQueryFailure 
       const plain = explainedErrorCodes.find((one) => one === String(code));
       return plain === undefined ? refusal : joinSentences([t(`client:error.${plain}`), refusal]);
     }
+    case 'overBudget':
+      return describeOverBudget(t, failure);
     case 'notSent':
       return t(`client:notSent.${failure.reason}`);
     case 'connectionLost':

@@ -160,7 +160,11 @@ function History({ entries }: { readonly entries: readonly KeyEntry[] }) {
               </span>
             </summary>
             <div className="pt-1.5">
-              <Value entry={entry} />
+              {entry.isOmitted ? (
+                <p className="text-text-2">{t('buckets:keys.valueOmitted', { sequence: String(entry.revision) })}</p>
+              ) : (
+                <Value entry={entry} />
+              )}
             </div>
           </details>
         </li>

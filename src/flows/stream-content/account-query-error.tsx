@@ -9,7 +9,7 @@ import { paths } from '../../text/paths';
 import { Button, ButtonLink } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { useTranslation, type Translate } from '../../ui/translate';
-import { describeServiceRefusal } from '../../widgets/service-refusal';
+import { describeOverBudget, describeServiceRefusal } from '../../widgets/service-refusal';
 import { AccountSignIn } from '../access/account-sign-in';
 import { isAccessFailure } from '../blocked';
 
@@ -60,6 +60,7 @@ function describeQueryError(t: Translate, problem: AccountQueryFailure | OpError
   if ('code' in problem && !('kind' in problem))
     return describeServiceRefusal(t, problem) ?? t('messages:problem.disconnected');
   if (problem.kind === 'tooLarge') return t('messages:problem.tooLarge', { limit: formatBytes(problem.limitBytes) });
+  if (problem.kind === 'overBudget') return describeOverBudget(t, problem);
   if (problem.kind !== 'refused') return t(`messages:problem.${problem.kind}`);
   if (problem.code === streamNotFound) return t('messages:problem.gone');
   if (problem.code === noLeader) return t('messages:problem.noLeader');

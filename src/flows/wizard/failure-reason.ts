@@ -2,11 +2,12 @@ import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import { literal, shorten } from '../../text/literal';
 import type { Translate } from '../../ui/translate';
-import { describeServiceRefusal } from '../../widgets/service-refusal';
+import { describeOverBudget, describeServiceRefusal } from '../../widgets/service-refusal';
 
 /** Why a request failed, as a complete sentence. */
 export function failureReasonText(t: Translate, failure: AccountQueryFailure | OpError): string {
   if (!('kind' in failure)) return describeServiceRefusal(t, failure) ?? t('wizard:failure.engine');
+  if (failure.kind === 'overBudget') return describeOverBudget(t, failure);
   const description = failure.kind === 'refused' ? shorten(literal(failure.description), 200) : '';
   return t(`wizard:failure.${failure.kind}`, { description });
 }

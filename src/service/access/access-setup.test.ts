@@ -11,9 +11,10 @@ function read(words: string) {
   const file = join(temporaryFolder(), 'empty');
   writeFileSync(file, '');
   const line = readCommandLine(words === '' ? [] : words.replaceAll('FILE', file).split(' '));
-  return line.ok ? readAccess(line.value.flags, { warn: () => undefined }) : line;
+  return line.ok ? readAccess(line.value.flags, {}, { warn: () => undefined }) : line;
 }
 
+const oidc = '--url https://a.example --auth-roles FILE --oidc-client-id a --oidc-issuer';
 const proxy = '--auth-header X-User --auth-roles FILE --proxy-from';
 
 describe('who can reach the service', () => {
@@ -61,6 +62,15 @@ describe('who can reach the service', () => {
     [`${proxy} 10.0.0.0/33`, 'not names'],
     [`${proxy} 0.0.0.0/0`, 'includes every address'],
     [`${proxy} ::/0`, 'includes every address'],
+    ['--listen 0.0.0.0 --url http://localhost --allow-http --admin-password-file FILE', 'No password'],
+    ['--admin-password-file s3cret', 'does not name a readable file'],
+    ['--oidc-client-id a', 'needs --oidc-issuer'],
+    ['--auth-roles FILE', 'needs --auth-header or --oidc-issuer'],
+    [`${oidc} http://id.example`, 'must be an https://'],
+    [`${oidc} https://me:s3cret@id.example`, 'must be an https://'],
+    [`${oidc} https://id.example/.well-known/openid-configuration`, 'must be an https://'],
+    [`${oidc} https://id.example --oidc-ca FILE`, 'holds no certificate'],
+    [`${oidc} https://id.example --oidc-client-secret-file s3cret`, 'does not name a readable file'],
     ['--auth-passwords FILE.missing', 'does not exist'],
   ])('"%s" is refused', (words, problem) => {
     const access = read(words);

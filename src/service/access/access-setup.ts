@@ -3,21 +3,25 @@ import { err, ok, type Result } from '../../lib/result';
 import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
 import { watchCertificate, type Certificate } from '../http/certificate';
+import { readOidcSetup, type OidcSetup } from '../oidc/oidc-setup';
 import type { Terminal } from '../terminal';
 import { readProxies } from './addresses';
 import { passwordFile, tokensFile, type CredentialFile } from './credentials';
 import { watchEntries } from './entry-file';
 import { readExposure, type Exposure } from './exposure';
-import { rolesFile } from './proxy-roles';
+import { watchAdminPassword } from './first-administrator';
+import { rolesFile, type RolesFile } from './roles-file';
 import type { ProxyIdentity } from './proxy-way';
 import type { Watched } from './watched';
 
 /** Who can reach the service, and how people sign in. `null`: not offered. */
 export interface AccessSetup extends Exposure {
   readonly certificate: Watched<Certificate> | null;
+  readonly adminPassword: CredentialFile | null;
   readonly passwords: CredentialFile | null;
   readonly tokens: CredentialFile | null;
   readonly identity: ProxyIdentity | null;
+  readonly oidc: OidcSetup | null;
   readonly proxies: BlockList;
 }
 
@@ -27,15 +31,24 @@ type Flag = keyof ServiceFlags;
 const needs: readonly (readonly [Flag, Flag, string])[] = [
   ['auth-header', 'proxy-from', 'the address from which the proxy connects. Anyone else could send the header too'],
   ['auth-header', 'auth-roles', 'a file with lines such as alice:operator, @sre:administrator or *:viewer'],
-  ['auth-roles', 'auth-header', 'the header in which the proxy names the person, such as X-Forwarded-Email'],
+  ['auth-groups-separator', 'auth-groups-header', 'the header in which the proxy lists the groups'],
+  ['oidc-issuer', 'oidc-client-id', 'the ID under which the provider knows Conclave'],
+  ['oidc-issuer', 'url', 'the address that people open, to which the provider sends them back'],
+  ['oidc-issuer', 'auth-roles', 'a file with lines such as alice@example.com:operator or @sre:administrator'],
   ['auth-groups-header', 'auth-header', 'the header in which the proxy names the person, such as X-Forwarded-Email'],
   ['https-cert', 'https-key', "the file with the certificate's key. It may be the same file"],
   ['https-key', 'https-cert', 'the file with the certificate and its chain'],
 ];
 
-export function readAccess(flags: ServiceFlags, terminal: Pick<Terminal, 'warn'>): Result<AccessSetup, StartFailure> {
+export function readAccess(
+  flags: ServiceFlags,
+  env: NodeJS.ProcessEnv,
+  terminal: Pick<Terminal, 'warn'>,
+): Result<AccessSetup, StartFailure> {
   const unmet = needs.find(([given, needed]) => flags[given] !== undefined && flags[needed] === undefined);
   if (unmet) return err({ problem: `--${unmet[0]} needs --${unmet[1]}.`, next: `Add it with ${unmet[2]}.` });
+  const orphan = orphanIn(flags);
+  if (orphan !== null) return err(orphan);
   const exposure = readExposure(flags);
   if (!exposure.ok) return exposure;
   const proxies = readProxies(flags['proxy-from'] ?? []);
@@ -44,27 +57,42 @@ export function readAccess(flags: ServiceFlags, terminal: Pick<Terminal, 'warn'>
     watchCertificate(path, flags['https-key'] ?? '', terminal),
   );
   if (!certificate.ok) return certificate;
+  const adminPassword = ifGiven(flags['admin-password-file'], (path) =>
+    watchAdminPassword(path, flags.url ?? '', terminal),
+  );
+  if (!adminPassword.ok) return adminPassword;
   const passwords = ifGiven(flags['auth-passwords'], (path) => watchEntries(path, passwordFile, terminal));
   if (!passwords.ok) return passwords;
   const tokens = ifGiven(flags['auth-tokens'], (path) => watchEntries(path, tokensFile, terminal));
   if (!tokens.ok) return tokens;
-  const identity = ifGiven(flags['auth-roles'], (path) => readIdentity(path, flags, terminal));
+  const roles = ifGiven(flags['auth-roles'], (path) => watchEntries(path, rolesFile, terminal));
+  if (!roles.ok) return roles;
+  const identity = roles.value && 'auth-header' in flags ? readIdentity(roles.value, flags) : ok(null);
   if (!identity.ok) return identity;
+  const oidc = roles.value && 'oidc-issuer' in flags ? readOidcSetup(roles.value, flags, env) : ok(null);
+  if (!oidc.ok) return oidc;
   return ok({
     ...exposure.value,
     certificate: certificate.value,
+    adminPassword: adminPassword.value,
     passwords: passwords.value,
     tokens: tokens.value,
     identity: identity.value,
+    oidc: oidc.value,
     proxies: proxies.value,
   });
 }
 
-function readIdentity(
-  rolesPath: string,
-  flags: ServiceFlags,
-  terminal: Pick<Terminal, 'warn'>,
-): Result<ProxyIdentity, StartFailure> {
+function orphanIn(flags: ServiceFlags): StartFailure | null {
+  if ('oidc-issuer' in flags) return null;
+  const ofProvider = Object.keys(flags).find((name) => name.startsWith('oidc-'));
+  if (ofProvider !== undefined)
+    return { problem: `--${ofProvider} needs --oidc-issuer.`, next: "Add it with the provider's URL." };
+  if ('auth-header' in flags || !('auth-roles' in flags)) return null;
+  return { problem: '--auth-roles needs --auth-header or --oidc-issuer.', next: 'Add the one that names the people.' };
+}
+
+function readIdentity(roles: RolesFile, flags: ServiceFlags): Result<ProxyIdentity, StartFailure> {
   const [userHeader = '', groupsHeader] = [flags['auth-header'], flags['auth-groups-header']].map((header) =>
     header?.toLowerCase(),
   );
@@ -73,8 +101,7 @@ function readIdentity(
       problem: "--auth-header and --auth-groups-header take only a header's name.",
       next: 'Give one such as X-Forwarded-Email, without a colon or a value.',
     });
-  const roles = watchEntries(rolesPath, rolesFile, terminal);
-  return roles.ok ? ok({ userHeader, groupsHeader, roles: roles.value }) : roles;
+  return ok({ userHeader, groupsHeader, groupsSeparator: flags['auth-groups-separator'] ?? ',', roles });
 }
 
 function ifGiven<T>(

@@ -10,6 +10,8 @@ export interface HttpRefusal {
   readonly status: number;
   readonly text: string;
   readonly headers?: Readonly<Record<string, string>>;
+  /** Who is refused, for the log. */
+  readonly person?: string;
 }
 
 /** Who sent a request. */

@@ -3,13 +3,14 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Person } from '../../domain/session/access/roles';
 import { ok } from '../../lib/result';
 import { Serial } from '../../lib/serial';
+import type { AccessLog } from '../log/access-log';
 import { admitWhile, type Admission, type Decision } from './admission';
 import { readGrant, type Grant } from './grant';
 import type { Secrets } from './secrets';
 import type { Site } from './site';
 
 /** Says whom a grant lets in now. */
-type PersonOf = (grant: Grant) => Decision<Person>;
+type PersonOf = (grant: Grant, token: string) => Decision<Person> | Promise<Decision<Person>>;
 
 /** The browsers that people have signed in. Each has one cookie, whichever way it signed in. */
 export class BrowserSessions {
@@ -17,7 +18,8 @@ export class BrowserSessions {
 
   constructor(
     private readonly site: Site,
-    private readonly tokens: Secrets,
+    readonly tokens: Secrets,
+    private readonly log: Pick<AccessLog, 'signedIn'>,
   ) {}
 
   async admit(request: IncomingMessage, personOf: PersonOf): Promise<Decision<Admission>> {
@@ -37,17 +39,23 @@ export class BrowserSessions {
   }
 
   /** Ends the session that the browser has, and returns the `Set-Cookie` header of a new one. */
-  start(request: IncomingMessage, grant: Grant): Promise<string> {
+  start(request: IncomingMessage, grant: Grant, enclosure?: string): Promise<string> {
     return this.#starts.run(async () => {
       const token = await this.tokens.issue(JSON.stringify(grant));
-      for (const earlier of this.site.cookies(request)) await this.tokens.useUp(earlier);
+      if (enclosure !== undefined) await this.tokens.enclose(token, enclosure);
+      await this.end(this.site.cookies(request));
+      this.log.signedIn(request, grant);
       return this.site.cookie(token, this.tokens.lifetime);
     });
   }
 
+  async end(tokens: readonly string[]): Promise<void> {
+    for (const token of tokens) await this.tokens.useUp(token);
+  }
+
   async #personOf(token: string, personOf: PersonOf): Promise<Decision<Person>> {
     const grant = await this.#grantOf(token);
-    return grant === null ? null : personOf(grant);
+    return grant === null ? null : personOf(grant, token);
   }
 
   async #grantOf(token: string): Promise<Grant | null> {

@@ -1,17 +1,19 @@
 import { randomBytes } from 'node:crypto';
 import type { Person } from '../../domain/session/access/roles';
 import { err, ok } from '../../lib/result';
+import type { Place } from '../http/place';
 import type { Decision } from './admission';
-import { rightsOfLine, type Entries, type EntryFormat, type LineRights } from './entry-file';
+import type { Entries, EntryFormat } from './entry-file';
 import { isName, type Grant } from './grant';
+import { readLineRoles, rightsIn, type LineRoles } from './line-roles';
 import { passwordHashPattern } from './password-hash';
-import { withdrawn, unreadable } from './refusals';
+import { noRole, unreadable, withdrawn } from './refusals';
 import { digest } from './secrets';
 import type { Watched } from './watched';
 
 /** A line `name:role:hash` of the password file or the tokens file. */
 export interface Credential {
-  readonly rights: LineRights;
+  readonly roles: LineRoles;
   readonly hash: string;
 }
 
@@ -37,13 +39,20 @@ export function grantOf(by: 'password' | 'token', name: string, { hash }: Creden
 }
 
 /** Whom a grant of this kind lets in, according to the file as it is now. */
-export function holderOf(grant: Grant, by: 'password' | 'token', credentials: CredentialFile): Decision<Person> {
+export function holderOf(
+  grant: Grant,
+  by: 'password' | 'token',
+  credentials: CredentialFile,
+  { cluster }: Place,
+): Decision<Person> {
   if (grant.by !== by) return null;
   const file = credentials();
   if (!file.ok) return err(unreadable);
   const credential = file.value.get(grant.name);
-  if (credential === undefined || digest(credential.hash) !== grant.stamp) return err(withdrawn);
-  return ok({ name: grant.name, ...credential.rights });
+  if (credential === undefined || digest(credential.hash) !== grant.stamp)
+    return err({ ...withdrawn, person: grant.name });
+  const rights = rightsIn(credential.roles, cluster.labelInRoles);
+  return rights === undefined ? err(noRole(grant.name)) : ok({ name: grant.name, ...rights });
 }
 
 function credentialFormat(what: string, hashPattern: RegExp, command: string): EntryFormat<Credential> {
@@ -56,9 +65,9 @@ function credentialFormat(what: string, hashPattern: RegExp, command: string): E
       const [name = '', word = '', hash, ...rest] = line.split(':').map((field) => field.trim());
       if (hash === undefined || rest.length > 0) return err('is not of the form NAME:ROLE:HASH');
       if (!isName(name)) return err('has no valid name');
-      const rights = rightsOfLine(word);
-      if (!rights.ok) return rights;
-      if (hashPattern.test(hash)) return ok([name.normalize(), { rights: rights.value, hash }]);
+      const roles = readLineRoles(word);
+      if (!roles.ok) return roles;
+      if (hashPattern.test(hash)) return ok([name.normalize(), { roles: roles.value, hash }]);
       if (/^\$(scrypt|sha256)\$/.test(hash)) return err('has a hash that is damaged or from another kind of file');
       return err('has no hash. It may hold the secret itself, which should then be changed');
     },

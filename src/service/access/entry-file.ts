@@ -1,11 +1,8 @@
-import { accountId, type AccountId } from '../../domain/base/ids';
-import { roles, type Role } from '../../domain/session/access/roles';
 import { err, ok, type Result } from '../../lib/result';
 import { unicodeText } from '../../lib/unicode-text';
 import type { StartFailure } from '../failure';
 import { readSmallFile } from '../nats/small-file';
 import type { Terminal } from '../terminal';
-import { isAccountName } from './holder';
 import { watch, type Watched } from './watched';
 
 /** A kind of file with one entry a line, each with a name. */
@@ -63,19 +60,4 @@ export function watchEntries<T>(
     return file.ok ? ok(file.value.entries) : file;
   };
   return watch({ paths: [path], read, meanwhile: 'Until it is corrected, it lets nobody in.' }, terminal);
-}
-
-/** What a line gives: a role, in the whole cluster or in one account. */
-export interface LineRights {
-  readonly role: Role;
-  readonly account?: AccountId;
-}
-
-/** Reads `ROLE` or `ROLE@ACCOUNT`. Versions without tenants find no role in the second, and refuse the file. */
-export function rightsOfLine(field: string): Result<LineRights, string> {
-  const [word, account] = field.trim().split(/@(.*)/s);
-  const role = roles.find((one) => one === word);
-  if (role === undefined) return err('has no role (viewer, operator or administrator)');
-  if (account === undefined) return ok({ role });
-  return isAccountName(account) ? ok({ role, account: accountId(account) }) : err('has no valid account after its "@"');
 }

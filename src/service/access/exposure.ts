@@ -37,10 +37,11 @@ export function readExposure(flags: ServiceFlags): Result<Exposure, StartFailure
 }
 
 function checkSignIn(flags: ServiceFlags, { address, url }: Exposure): StartFailure | null {
-  if ((flags['auth-passwords'] ?? flags['auth-tokens'] ?? flags['auth-header']) === undefined)
+  const ways = ['admin-password-file', 'auth-passwords', 'auth-tokens', 'auth-header', 'oidc-issuer'] as const;
+  if (ways.every((way) => flags[way] === undefined))
     return {
       problem: `With this ${isLoopback(address) ? '--url' : '--listen'}, other machines can reach the service, so people need a way to sign in.`,
-      next: 'Run "conclave user add NAME --role administrator --auth-passwords FILE", and start the service with the same --auth-passwords. Or use --auth-tokens, or --auth-header behind a proxy. See docs/operate/deploy.md.',
+      next: 'Put a password for "admin" into a file, and name it with --admin-password-file or CONCLAVE_ADMIN_PASSWORD_FILE. Or run "conclave user add NAME --role administrator --auth-passwords FILE", and start the service with the same --auth-passwords. Or use --oidc-issuer, --auth-tokens, or --auth-header behind a proxy. See docs/operate/deploy.md.',
     };
   if (flags['code-file'] !== undefined)
     return {

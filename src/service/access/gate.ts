@@ -1,9 +1,12 @@
 import type { IncomingMessage } from 'node:http';
-import { may } from '../../contract/contract';
+import { may, type Operation } from '../../contract/contract';
 import type { SignInMethod } from '../../domain/session/access/sign-in';
 import { err, type Result } from '../../lib/result';
-import type { Place } from '../http/place';
+import type { HttpCall, Place } from '../http/place';
+import type { AccessLog } from '../log/access-log';
+import type { ServedCluster, ServedClusters } from '../served-cluster';
 import type { Admission, Decision, HttpRefusal, Proof, WayIn } from './admission';
+import { notSignedIn } from './refusals';
 import { bearerOf, isSame } from './secrets';
 import type { Site } from './site';
 
@@ -12,12 +15,7 @@ const unknownProgram: HttpRefusal = {
   status: 403,
   text: `${foreignOrigin.text} A program needs a token of --auth-tokens, as "Authorization: Bearer TOKEN".`,
 };
-const notSignedIn: HttpRefusal = { status: 401, text: 'This browser is not signed in.' };
 const notOffered: HttpRefusal = { status: 403, text: 'This service does not offer this way to sign in.' };
-const noMetricsToken: HttpRefusal = {
-  status: 401,
-  text: 'Send the token of --metrics-token-file as "Authorization: Bearer TOKEN", or use a signed-in browser.',
-};
 
 /** Decides who is let in. It checks where a request comes from, and then asks the ways in: the first to decide wins. */
 export class Gate {
@@ -25,6 +23,7 @@ export class Gate {
     readonly site: Site,
     private readonly ways: readonly WayIn[],
     private readonly metricsToken: string | null,
+    readonly log: AccessLog,
   ) {}
 
   get methods(): readonly SignInMethod[] {
@@ -33,8 +32,29 @@ export class Gate {
 
   /** Says who sent the request. */
   async admit(request: IncomingMessage, place: Place): Promise<Result<Admission, HttpRefusal>> {
+    const decision = await this.#decide(request, place);
+    this.log.decided(request, decision);
+    return decision;
+  }
+
+  /** The clusters in which the sender may do this, or without an operation has any role. */
+  async clustersOf(
+    { request, target }: HttpCall,
+    clusters: ServedClusters,
+    operation?: Operation,
+  ): Promise<readonly ServedCluster[]> {
+    const decisions = await Promise.all(clusters.map((cluster) => this.#decide(request, { cluster, target })));
+    return clusters.filter((_, at) => {
+      const decision = decisions[at];
+      return decision?.ok === true && (operation === undefined || may(decision.value.person, operation));
+    });
+  }
+
+  async #decide(request: IncomingMessage, place: Place): Promise<Result<Admission, HttpRefusal>> {
+    // People may type the address of the metrics into a browser.
+    const isTyped = request.headers['sec-fetch-site'] === 'none' && place.target.pathname === '/metrics';
     const ask = (way: WayIn) => way.admit(request, place);
-    if (this.site.isFromOwnPage(request)) return (await firstDecision(this.ways, ask)) ?? err(notSignedIn);
+    if (isTyped || this.site.isFromOwnPage(request)) return (await firstDecision(this.ways, ask)) ?? err(notSignedIn);
     if (isFromBrowser(request)) return err(foreignOrigin);
     const ways = this.ways.filter(({ admitsPrograms }) => admitsPrograms);
     return (await firstDecision(ways, ask)) ?? err(unknownProgram);
@@ -43,21 +63,14 @@ export class Gate {
   /** Exchanges a proof for a `Set-Cookie` header. `null`: the browser keeps the cookie that it has. */
   async signIn(proof: Proof, request: IncomingMessage, place: Place): Promise<Result<string | null, HttpRefusal>> {
     if (!this.site.isFromOwnPage(request)) return err(foreignOrigin);
-    return (await firstDecision(this.ways, (way) => way.signIn?.(proof, request, place))) ?? err(notOffered);
+    const decision = (await firstDecision(this.ways, (way) => way.signIn?.(proof, request, place))) ?? err(notOffered);
+    if (!decision.ok) this.log.decided(request, decision);
+    return decision;
   }
 
   hasMetricsToken(request: IncomingMessage): boolean {
     const bearer = bearerOf(request);
     return bearer !== null && this.metricsToken !== null && isSame(bearer, this.metricsToken);
-  }
-
-  /** Without their token, metrics are for people, who may type their address into a browser. */
-  async checkMetrics(request: IncomingMessage, place: Place): Promise<HttpRefusal | null> {
-    const admitted =
-      request.headers['sec-fetch-site'] === 'none'
-        ? await firstDecision(this.ways, (way) => way.admit(request, place))
-        : await this.admit(request, place);
-    return admitted?.ok === true && may(admitted.value.person, 'metrics') ? null : noMetricsToken;
   }
 }
 

@@ -15,6 +15,8 @@ const grantSchema = v.variant('by', [
   }),
   // The role is the file's, at each request. `stamp` changes with the password or token.
   v.object({ by: v.picklist(['password', 'token']), name: v.string(), stamp: v.string() }),
+  // What the provider has said since is enclosed with the secret.
+  v.object({ by: v.literal('oidc'), name: v.string(), subject: v.string() }),
 ]);
 
 /** Whom a code or a cookie lets in, and how they proved it. */

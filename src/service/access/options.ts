@@ -11,11 +11,21 @@ export const accessOptions = {
   role: text,
   name: text,
   account: text,
+  cluster: text,
+  'admin-password-file': text,
   'auth-passwords': text,
   'auth-tokens': text,
   'auth-header': text,
   'auth-groups-header': text,
+  'auth-groups-separator': text,
   'auth-roles': text,
+  'oidc-issuer': text,
+  'oidc-client-id': text,
+  'oidc-client-secret-file': text,
+  'oidc-ca': text,
+  'oidc-scopes': text,
+  'oidc-name-claim': text,
+  'oidc-groups-claim': text,
   'proxy-from': { ...text, multiple: true },
   listen: text,
   url: text,
@@ -32,14 +42,25 @@ export const accessUsage = `People, each a viewer, operator or administrator (do
   conclave user|token remove NAME ...
 
   --account ACCOUNT           with these commands: the person sees only this account (docs/embed/tenants.md)
+  --cluster LABEL             with "user" and "token": the role counts only in this cluster
+  --admin-password-file FILE  let in the administrator "admin", with the password in this file
   --auth-passwords FILE       let in the people of this file, by name and password
   --auth-tokens FILE          let in the holders of these tokens, also as "Authorization: Bearer"
   --auth-header NAME          let in whom a proxy names in this header, such as X-Forwarded-Email
-  --auth-groups-header NAME   the header with their groups, separated by commas
-  --auth-roles FILE           their roles, in lines of NAME:ROLE, @GROUP:ROLE or *:ROLE; ROLE@ACCOUNT for a tenant
+  --auth-groups-header NAME   the header with their groups, separated by commas or by --auth-groups-separator TEXT
+  --auth-roles FILE           their roles, in lines of NAME:ROLE, @GROUP:ROLE or *:ROLE; ROLE@ACCOUNT for a tenant,
+                              LABEL=ROLE for one cluster
   --proxy-from ADDRESS        the proxy's IP address or CIDR range; repeatable
 
-From other machines, which needs passwords, tokens or a proxy's header (docs/operate/deploy.md):
+Single sign-on with OpenID Connect, which needs --url and --auth-roles (docs/operate/single-sign-on.md):
+  --oidc-issuer URL           the provider. Register the address of --url with /oidc/callback there
+  --oidc-client-id ID         with --oidc-client-secret-file FILE, unless the client is public
+  --oidc-ca FILE              the provider's private CA
+  --oidc-scopes LIST          default: those of "email profile groups offline_access" that the provider lists
+  --oidc-name-claim NAME      default email
+  --oidc-groups-claim NAME    default groups
+
+From other machines, which needs one of these ways to sign in (docs/operate/deploy.md):
   --url URL                   the one address that people open, such as https://console.example.com
   --listen ADDRESS            an IP address of this machine, or 0.0.0.0; default 127.0.0.1
   --https-cert FILE           serve HTTPS with this certificate, and --https-key FILE

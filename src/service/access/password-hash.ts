@@ -1,4 +1,5 @@
-import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
+import { randomBytes, scrypt, scryptSync, timingSafeEqual } from 'node:crypto';
+import { digest } from './secrets';
 
 /** 32 MiB for each hash. One cost for all, so that the time of a check does not tell which names exist. */
 const cost = { N: 2 ** 15, r: 8, p: 3, maxmem: 64 * 1024 * 1024 };
@@ -9,7 +10,17 @@ export const passwordHashPattern = /^\$scrypt\$ln=15,r=8,p=3\$[A-Za-z\d+/]{22}\$
 
 export async function hashPassword(password: string): Promise<string> {
   const salt = randomBytes(16);
-  const parts = [salt, await derive(password, salt)].map((bytes) => bytes.toString('base64').replaceAll('=', ''));
+  return encode(salt, await derive(password, salt));
+}
+
+/** The same at every start, so that sign-ins last. The installation's address stands in for a random salt. */
+export function repeatableHash(password: string, url: string): string {
+  const salt = Buffer.from(digest(url), 'hex').subarray(0, 16);
+  return encode(salt, scryptSync(password.normalize('NFKC'), salt, 32, cost));
+}
+
+function encode(salt: Buffer, key: Buffer): string {
+  const parts = [salt, key].map((bytes) => bytes.toString('base64').replaceAll('=', ''));
   return `${label}${parts.join('$')}`;
 }
 

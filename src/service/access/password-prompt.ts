@@ -10,7 +10,8 @@ const maxLength = 128;
 
 /** Asks twice at a terminal, without showing what is typed. Otherwise the password is the one line of standard input. */
 export async function readNewPassword(): Promise<Result<string, StartFailure>> {
-  if (!process.stdin.isTTY) return checked(unicodeText(await buffer(process.stdin))?.replace(/\r?\n$/, '') ?? '\0');
+  if (!process.stdin.isTTY)
+    return checkPassword(unicodeText(await buffer(process.stdin))?.replace(/\r?\n$/, '') ?? '\0');
   const hidden = new Writable({ write: (_chunk, _encoding, done) => done() });
   const reader = createInterface({ input: process.stdin, output: hidden, terminal: true, historySize: 0 });
   const lines = reader[Symbol.asyncIterator]();
@@ -21,7 +22,7 @@ export async function readNewPassword(): Promise<Result<string, StartFailure>> {
     return line.done === true ? '' : line.value;
   };
   try {
-    const password = checked(await ask('Password: '));
+    const password = checkPassword(await ask('Password: '));
     if (!password.ok || password.value === (await ask('Once more: '))) return password;
     return err({ problem: 'The two passwords differ.', next: 'Nothing was changed. Run the command again.' });
   } finally {
@@ -29,7 +30,7 @@ export async function readNewPassword(): Promise<Result<string, StartFailure>> {
   }
 }
 
-function checked(password: string): Result<string, StartFailure> {
+export function checkPassword(password: string): Result<string, StartFailure> {
   const next = 'Nothing was changed. Type the password at the prompt, or pipe it in as one line of UTF-8.';
   if (password === '') return err({ problem: 'No password was given.', next });
   if (/\p{Cc}/u.test(password)) return err({ problem: 'The password is not one line of text.', next });

@@ -12,33 +12,39 @@ import { Throttle } from './throttle';
 
 const wrong: HttpRefusal = { status: 401, text: 'The name or the password is wrong.' };
 
-/** Lets in a browser that has sent a name and a password of the password file. */
+/** Lets in a browser that has sent a name and a password of the file that decides about that name. */
 export function passwordWay(
   sessions: BrowserSessions,
-  passwords: CredentialFile,
+  fileFor: (name: string) => CredentialFile,
   proxies: BlockList,
   terminal: Terminal,
 ): WayIn {
   const throttle = new Throttle();
   return {
     methods: ['password'],
-    admit: (request) => sessions.admit(request, (grant) => holderOf(grant, 'password', passwords)),
+    admit: (request, place) =>
+      sessions.admit(request, (grant) => holderOf(grant, 'password', fileFor(grant.name), place)),
 
     async signIn(proof, request) {
       if (proof.kind !== 'password') return null;
-      const file = passwords();
-      if (!file.ok) return err(unreadable);
       const name = proof.name.trim().normalize();
+      const file = fileFor(name)();
+      if (!file.ok) return err(unreadable);
+
       const credential = file.value.get(name);
       const client = clientOf(request, proxies);
       const checked = await throttle.attempt(client, name, () => isPassword(proof.password, credential?.hash));
       if (!checked.ok) return err(tooMany(checked.error));
       if (!checked.value || credential === undefined) {
         // An unknown name may be a password in the wrong field.
-        terminal.warn(`Wrong password for ${credential === undefined ? 'an unknown name' : name} from ${client}.`);
+        const person = credential && name;
+        terminal.warn(`Wrong password for ${person ?? 'an unknown name'} from ${client}.`, {
+          event: 'sign-in',
+          person,
+          client,
+        });
         return err(wrong);
       }
-      terminal.say(`${name} signed in with a password from ${client}.`);
       return ok(await sessions.start(request, grantOf('password', name, credential)));
     },
   };

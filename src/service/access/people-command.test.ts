@@ -33,7 +33,9 @@ describe('a file of people', () => {
     ['UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le')],
   ])('is read as %s, with CRLF, comments and spaces', (_, bytes) => {
     const read = readEntryFile(setUp(bytes).file, tokensFile);
-    expect(read.ok && [...read.value.entries]).toEqual([['张伟', { rights: { role: 'operator' }, hash }]]);
+    expect(read.ok && [...read.value.entries]).toEqual([
+      ['张伟', { roles: new Map([[null, { role: 'operator' }]]), hash }],
+    ]);
   });
 
   it.each([
@@ -110,5 +112,31 @@ describe('the commands', () => {
   ])('"%s" changes nothing', async (words, problem) => {
     const { run, text } = setUp(`ci:viewer:${hash}`);
     expect([await run(words), text()]).toEqual([expect.stringContaining(problem), `ci:viewer:${hash}`]);
+  });
+});
+
+describe('roles in single clusters', () => {
+  it.each([
+    ['viewer', 'change bob --role operator --cluster eu', 'viewer eu=operator'],
+    ['viewer@A=B', 'change bob --role operator --cluster eu', 'viewer@A=B eu=operator@A=B'],
+    ['eu=operator us=viewer', 'remove bob --cluster eu', 'us=viewer'],
+    ['eu=operator', 'change bob', 'eu=operator'],
+  ])('%s after "%s" is %s', async (before, words, after) => {
+    const { run, text } = setUp(`bob:${before}:${hash}\n`);
+    await run(`token ${words}`);
+    expect(text().split(':')[1]).toBe(after);
+  });
+
+  it.each([
+    ['operator', 'change bob --role viewer --cluster eu', 'gives less in one cluster'],
+    ['viewer', 'change bob --account A --cluster eu', 'gives less in one cluster'],
+    ['eu=operator', 'change bob --role viewer', 'Name one with --cluster'],
+    ['operator', 'remove bob --cluster eu', 'no role of their own'],
+    ['viewer', 'change bob --role operator --cluster a:b', 'label cannot be used'],
+    ['eu=viewer eu=operator', 'remove bob', 'two roles'],
+  ])('%s refuses "%s"', async (before, words, problem) => {
+    const { run, text } = setUp(`bob:${before}:${hash}\n`);
+    expect(await run(`token ${words}`)).toContain(problem);
+    expect(text()).toBe(`bob:${before}:${hash}\n`);
   });
 });

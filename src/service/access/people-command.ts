@@ -4,10 +4,12 @@ import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
 import { hashToken, newToken, passwordFile, tokensFile, type Credential } from './credentials';
 import { editFile } from './edit-file';
-import { readEntryFile, type EntryFile, type LineRights } from './entry-file';
+import { readEntryFile, type EntryFile } from './entry-file';
 import { isName, nameRule } from './grant';
+import { lineRolesText, type LineRoles } from './line-roles';
 import { readAccount, readRole } from './options';
 import { hashPassword } from './password-hash';
+import { rolesAfter } from './role-change';
 
 const kinds = {
   user: { flag: 'auth-passwords', format: passwordFile },
@@ -57,18 +59,22 @@ export async function runPeopleCommand(
   const tenant = readAccount(flags.account);
   if (!tenant.ok) return tenant;
   const rights = { ...(role.value && { role: role.value }), ...tenant.value };
+  const change = { verb, rights, cluster: flags.cluster?.normalize() ?? null };
+  const edit = (hash?: string) => {
+    const file = readFor(command, path);
+    if (!file.ok) return file;
+    const roles = rolesAfter(file.value.entries.get(name)?.roles ?? new Map(), change);
+    return roles.ok ? ok(withLine(file.value, name, roles.value, hash)) : roles;
+  };
   // Before a password is typed in vain.
-  const checked = readFor(command, path);
+  const checked = edit();
   if (!checked.ok) return checked;
   const needsSecret = verb === 'add' || (verb === 'change' && Object.keys(rights).length === 0);
   const secret = needsSecret ? await newSecret(kind, readPassword) : ok(undefined);
   if (!secret.ok) return secret;
-  const edited = await editFile(path, () => {
-    const file = readFor(command, path);
-    return file.ok ? ok(withChange(file.value, command, rights, secret.value?.hash)) : file;
-  });
+  const edited = await editFile(path, () => edit(secret.value?.hash));
   if (!edited.ok) return edited;
-  const done = `${verbs[verb]} ${name}. A service with ${path} applies this at once.`;
+  const done = `${verbs[verb]} ${name}${change.cluster === null ? '' : ` in ${change.cluster}`}. A service with ${path} applies this at once.`;
   if (secret.value?.token === undefined) return ok(done);
   note(`${done} The token is shown only now:`);
   return ok(secret.value.token);
@@ -98,17 +104,16 @@ function readFor({ kind, verb, name }: PeopleCommand, path: string): Result<Entr
       });
 }
 
-function withChange(
+/** Without roles, the line is removed. */
+function withLine(
   { lines, entries, places }: EntryFile<Credential>,
-  { verb, name }: PeopleCommand,
-  rights: Partial<LineRights>,
+  name: string,
+  roles: LineRoles,
   hash: string | undefined,
 ): string {
   const [earlier, at = lines.length] = [entries.get(name), places.get(name)];
   const comment = /\s+#.*/.exec(lines[at] ?? '')?.[0] ?? '';
-  const { role, account } = { ...earlier?.rights, ...rights };
-  const given = account === undefined ? role : [role, account].join('@');
-  const line = `${[name, given, hash ?? earlier?.hash].join(':')}${comment}`;
-  const changed = [...lines.slice(0, at), ...(verb === 'remove' ? [] : [line]), ...lines.slice(at + 1)];
+  const line = `${[name, lineRolesText(roles), hash ?? earlier?.hash].join(':')}${comment}`;
+  const changed = [...lines.slice(0, at), ...(roles.size === 0 ? [] : [line]), ...lines.slice(at + 1)];
   return changed.map((one) => `${one}\n`).join('');
 }

@@ -3,17 +3,22 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { ok } from '../../lib/result';
 import { requestFrom } from '../../testing/http-request';
 import type { Place } from '../http/place';
-import { rolesFile } from './proxy-roles';
+import { rolesFile } from './roles-file';
 import { proxyLease, proxyWay } from './proxy-way';
 
-async function admit(entries: Record<string, string>, name: string, groups = '', page = '') {
+async function admit(entries: Record<string, string>, name: string, groups = '', page = '', groupsSeparator = ',') {
   const proxies = new BlockList();
   proxies.addAddress('127.0.0.1');
   const lines = () => Object.entries(entries).map((fields) => rolesFile.readLine(fields.join(':')));
   const roles = () => ok(new Map(lines().flatMap((line) => (line.ok ? [line.value] : []))));
-  const way = proxyWay({ userHeader: 'user', groupsHeader: 'groups', roles }, proxies, { warn: () => undefined });
+  const way = proxyWay({ userHeader: 'user', groupsHeader: 'groups', groupsSeparator, roles }, proxies, {
+    warn: () => undefined,
+  });
   const request = requestFrom('127.0.0.1', { user: [Buffer.from(name).toString('latin1')], groups: [groups] });
-  const decision = await way.admit(request, { target: new URL(`http://page/?page=${page}`) } as Place);
+  const decision = await way.admit(request, {
+    target: new URL(`http://page/?page=${page}`),
+    cluster: { labelInRoles: 'prod' },
+  } as unknown as Place);
   return decision?.ok === true ? decision.value : null;
 }
 
@@ -25,6 +30,7 @@ it.each([
   ['@sre', '', 'viewer'],
   ['bob', '张伟', 'viewer'],
   ['', 'sre', undefined],
+  ['accounts.google.com:bob', 'dev', 'operator'],
 ])('"%s" of the groups "%s" has the role %s', async (name, groups, role) => {
   const entries = { '*': 'viewer', '@dev': 'operator', '@sre': 'administrator', 张伟: 'operator' } as const;
   expect((await admit(entries, name, groups))?.person).toEqual(role && { name, role });
@@ -58,4 +64,19 @@ it('admits for a limited time, and each page as a session of its own', async () 
   expect(await one?.isStillValid()).toBe(true);
   vi.advanceTimersByTime(1);
   expect(await one?.isStillValid()).toBe(false);
+});
+
+it('splits groups at the separator that is given, and there only', async () => {
+  const entries = { '@cn=dev,o=acme': 'operator', '@o=acme': 'administrator' };
+  expect((await admit(entries, 'bob', 'all|cn=dev,o=acme', '', '|'))?.person.role).toBe('operator');
+});
+
+it.each([
+  [{ '@dev': 'staging=administrator prod=viewer' }, 'viewer'],
+  [{ '@dev': 'staging=administrator', '*': 'viewer' }, 'viewer'],
+  [{ '@dev': 'viewer prod=operator' }, 'operator'],
+  [{ '@dev': 'staging=administrator' }, undefined],
+  [{ '@dev': 'administrator', bob: 'staging=viewer' }, undefined],
+])('with %j, the role in prod is %s', async (entries, role) => {
+  expect((await admit(entries, 'bob', 'dev'))?.person.role).toBe(role);
 });

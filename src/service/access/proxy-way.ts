@@ -6,17 +6,15 @@ import { err, ok } from '../../lib/result';
 import type { Terminal } from '../terminal';
 import { isFromProxy } from './addresses';
 import { admitWhile, type WayIn } from './admission';
-import type { Entries, LineRights } from './entry-file';
-import { isName } from './grant';
-import { rightsOf } from './proxy-roles';
-import { badIdentity, noRole, unreadable } from './refusals';
-import type { Watched } from './watched';
+import { badIdentity } from './refusals';
+import { isOutsideName, personByRoles, type RolesFile } from './roles-file';
 
 /** The headers in which a proxy names the person and their groups, in lower case, and the roles of these. */
 export interface ProxyIdentity {
   readonly userHeader: string;
   readonly groupsHeader: string | undefined;
-  readonly roles: Watched<Entries<LineRights>>;
+  readonly groupsSeparator: string;
+  readonly roles: RolesFile;
 }
 
 /**
@@ -28,14 +26,14 @@ const warnEvery: DurationMs = 60_000;
 
 /** Lets in whom a reverse proxy at one of the named addresses has signed in. */
 export function proxyWay(
-  { userHeader, groupsHeader, roles }: ProxyIdentity,
+  { userHeader, groupsHeader, groupsSeparator, roles }: ProxyIdentity,
   proxies: BlockList,
   terminal: Pick<Terminal, 'warn'>,
 ): WayIn {
   let warnedAt = -Infinity;
   return {
     methods: ['proxy'],
-    async admit(request, { target }) {
+    async admit(request, place) {
       const [names, lists] = [valuesOf(request, userHeader), valuesOf(request, groupsHeader)];
       const at = performance.now();
       if (names.join('') === '') return null;
@@ -49,16 +47,13 @@ export function proxyWay(
       }
       // A proxy that adds its header to the client's sends two, or one with a comma.
       const name = names.join();
-      if (name.includes(',') || !isName(name) || lists.length > 1) return err(badIdentity);
-      const groups = lists.flatMap((list) => list.split(',')).map((group) => group.trim());
+      if (name.includes(',') || !isOutsideName(name) || lists.length > 1) return err(badIdentity);
+      const groups = lists.flatMap((list) => list.split(groupsSeparator)).map((group) => group.trim());
       // Each page is a session of its own, so that another browser of the same person does not keep it open.
-      const admitted = await admitWhile(`proxy:${name}:${target.searchParams.get('page') ?? randomUUID()}`, () => {
-        if (performance.now() - at >= proxyLease) return null;
-        const file = roles();
-        if (!file.ok) return err(unreadable);
-        const rights = rightsOf(name, groups, file.value);
-        return rights === undefined ? err(noRole(name)) : ok({ name, ...rights });
-      });
+      const session = `proxy:${JSON.stringify([name, place.target.searchParams.get('page') ?? randomUUID()])}`;
+      const admitted = await admitWhile(session, () =>
+        performance.now() - at < proxyLease ? personByRoles({ name, groups }, roles, place) : null,
+      );
       return admitted?.ok === true ? ok({ ...admitted.value, isBrief: true }) : admitted;
     },
   };

@@ -3,6 +3,8 @@ import type { Person } from '../../domain/session/access/roles';
 import { signInHeaders, type SignInRefusal } from '../../domain/session/access/sign-in';
 import type { HttpRefusal } from './admission';
 
+export const notSignedIn: HttpRefusal = { status: 401, text: 'This browser is not signed in.' };
+
 export const withdrawn = refusal(401, 'withdrawn', 'The password or token of this sign-in was changed or removed.');
 
 /** Anyone can get this response, so only the service's output says what is wrong with the file. */
@@ -14,9 +16,15 @@ export const unreadable = refusal(
 
 export const badIdentity = refusal(400, 'badIdentity', "The proxy's identity header is repeated or holds no name.");
 
+export const providerRefusals = {
+  providerDown: refusal(503, 'providerDown', 'The identity provider cannot be used. The log says why.'),
+  providerRefused: refusal(401, 'providerRefused', 'The sign-in at the identity provider did not succeed.'),
+  providerEnded: refusal(401, 'providerEnded', 'The identity provider has ended this sign-in.'),
+} as const;
+
 export function noRole(name: string): HttpRefusal {
-  const { headers, ...rest } = refusal(403, 'noRole', 'You have no role in this service.');
-  return { ...rest, headers: { ...headers, [signInHeaders.name]: encodeURIComponent(name) } };
+  const { headers, ...rest } = refusal(403, 'noRole', 'You have no role in this cluster.');
+  return { ...rest, person: name, headers: { ...headers, [signInHeaders.name]: encodeURIComponent(name) } };
 }
 
 function refusal(status: number, reason: SignInRefusal, text: string): HttpRefusal {

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import type { DurationMs } from '../../domain/base/time';
 import { Serial } from '../../lib/serial';
 import { readStateFile, replaceOrHold, stateFilesIn } from '../state/replace-file';
+import { decrypt, encrypt } from './cipher';
 
 const day: DurationMs = 24 * 3_600_000;
 /** A further secret with the same note replaces the oldest, so that nobody can fill the disk by signing in. */
@@ -14,6 +15,7 @@ const noted = '.json';
 /**
  * Random secrets that expire. Each is a file named after its hash, so they survive a restart, another process can add
  * one, and the state folder reveals none. The file holds a note, such as whom the secret belongs to, or is empty.
+ * Its second line may hold an enclosure, which only the secret opens.
  */
 export class Secrets {
   readonly #uses = new Serial();
@@ -34,6 +36,18 @@ export class Secrets {
   /** `null`: the secret is not valid. */
   async noteOf(secret: string): Promise<string | null> {
     return (await this.#find(secret))?.note ?? null;
+  }
+
+  /** Does nothing if the secret has been used up. Otherwise its lifetime begins again. */
+  enclose(secret: string, text: string): Promise<void> {
+    return this.#uses.run(async () => {
+      const found = await this.#find(secret);
+      if (found !== null) await replaceOrHold(found.file, `${found.note}\n${encrypt(text, secret)}`);
+    });
+  }
+
+  async enclosureOf(secret: string): Promise<string | null> {
+    return decrypt((await this.#find(secret))?.enclosure ?? '', secret);
   }
 
   /** Returns whether the secret was valid. Of several simultaneous calls, that is true for one at most. */
@@ -77,14 +91,15 @@ export class Secrets {
 interface Stored {
   readonly file: string;
   readonly note: string;
+  readonly enclosure: string;
   readonly issuedAt: number;
 }
 
-function read(file: string): Promise<Stored | null> {
-  return readStateFile(file).then(
-    (found) => found && { file, note: found.text, issuedAt: found.at },
-    () => null,
-  );
+async function read(file: string): Promise<Stored | null> {
+  const found = await readStateFile(file).catch(() => null);
+  if (found === null) return null;
+  const [, note = found.text, enclosure = ''] = /^(.+)\n([\w-]+)$/s.exec(found.text) ?? [];
+  return { file, note, enclosure, issuedAt: found.at };
 }
 
 /** The codes of one-time addresses. */

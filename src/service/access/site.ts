@@ -63,9 +63,9 @@ export class Site {
   }
 
   /** A `Set-Cookie` header. `kind` tells this service's cookies apart; a person's has none. Lifetime 0 removes it. */
-  cookie(value: string, lifetime: DurationMs, kind = ''): string {
+  cookie(value: string, lifetime: DurationMs, kind = '', sameSite: 'Strict' | 'Lax' = 'Strict'): string {
     const attributes = `Path=/; Max-Age=${String(lifetime / 1000)}; ${this.#isSecure ? 'Secure; ' : ''}HttpOnly`;
-    return `${this.#cookieName(kind)}=${value}; ${attributes}; SameSite=Strict`;
+    return `${this.#cookieName(kind)}=${value}; ${attributes}; SameSite=${sameSite}`;
   }
 
   /** Another server on this host can set a cookie of the same name, so there may be several. */

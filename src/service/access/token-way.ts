@@ -12,7 +12,7 @@ const unknownToken: HttpRefusal = { status: 401, text: 'This token is unknown or
 export function tokenWay(sessions: BrowserSessions, tokens: CredentialFile): WayIn {
   return {
     methods: ['token'],
-    admit: (request) => sessions.admit(request, (grant) => holderOf(grant, 'token', tokens)),
+    admit: (request, place) => sessions.admit(request, (grant) => holderOf(grant, 'token', tokens, place)),
 
     async signIn(proof, request) {
       if (proof.kind !== 'token') return null;
@@ -26,11 +26,11 @@ export function tokenWay(sessions: BrowserSessions, tokens: CredentialFile): Way
 export function bearerWay(tokens: CredentialFile): WayIn {
   return {
     admitsPrograms: true,
-    async admit(request) {
+    async admit(request, place) {
       const token = bearerOf(request);
       if (token?.startsWith(tokenPrefix) !== true) return null;
       const grant = grantFor(token, tokens);
-      return grant.ok ? admitWhile(token, () => holderOf(grant.value, 'token', tokens)) : grant;
+      return grant.ok ? admitWhile(token, () => holderOf(grant.value, 'token', tokens, place)) : grant;
     },
   };
 }

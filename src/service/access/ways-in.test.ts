@@ -5,12 +5,15 @@ import { requestFrom } from '../../testing/http-request';
 import { valueOf } from '../../testing/nats-home';
 import { temporaryFolder } from '../../testing/state-folder';
 import type { Place } from '../http/place';
+import { AccessLog } from '../log/access-log';
 import type { ServiceSetup } from '../read-setup';
+import { BrowserSessions } from './browser-sessions';
 import { Gate } from './gate';
+import { browserTokens } from './secrets';
 import { Site } from './site';
 import { waysForPeople } from './ways-in';
 
-const intact = ok(new Map([['bob', { role: 'viewer' }]]));
+const intact = ok(new Map([['bob', new Map([[null, { role: 'viewer' }]])]]));
 
 it.each([
   ['a person with a role', 'bob', intact, 'viewer'],
@@ -21,11 +24,16 @@ it.each([
   const proxies = new BlockList();
   proxies.addAddress('127.0.0.1');
   const identity = { userHeader: 'user', groupsHeader: undefined, roles: () => roles };
-  const setup = { standingCode: 'code', access: { passwords: null, tokens: null, identity, proxies } } as ServiceSetup;
+  const setup = {
+    standingCode: 'code',
+    access: { adminPassword: null, passwords: null, tokens: null, identity, proxies },
+  } as ServiceSetup;
   const site = new Site(new URL('http://127.0.0.1:4280'));
   const terminal = { say: vi.fn(), warn: vi.fn(), explain: vi.fn() };
-  const gate = new Gate(site, waysForPeople(site, temporaryFolder(), setup, terminal), null);
-  const place = { target: new URL('http://page/') } as Place;
+  const [folder, log] = [temporaryFolder(), new AccessLog(terminal, proxies)];
+  const sessions = new BrowserSessions(site, browserTokens(folder), log);
+  const gate = new Gate(site, waysForPeople(sessions, folder, setup, terminal, null), null, log);
+  const place = { target: new URL('http://page/'), cluster: { labelInRoles: 'prod' } } as unknown as Place;
   const request = requestFrom('127.0.0.1', { user: [name] });
   request.headers = { host: '127.0.0.1:4280', origin: site.url };
   const cookie = valueOf(await gate.signIn({ kind: 'code', code: 'code' }, request, place));

@@ -2,26 +2,29 @@ import type { ServiceSetup } from '../read-setup';
 import type { Terminal } from '../terminal';
 import { addressWay } from './address-way';
 import type { WayIn } from './admission';
-import { BrowserSessions } from './browser-sessions';
+import type { BrowserSessions } from './browser-sessions';
+import { firstAdministrator } from './first-administrator';
 import { passwordWay } from './password-way';
 import { proxyWay } from './proxy-way';
-import { browserTokens, oneTimeCodes } from './secrets';
-import type { Site } from './site';
+import { oneTimeCodes } from './secrets';
 import { bearerWay, tokenWay } from './token-way';
 
 /** The ways in for people, in the order in which the gate asks them. One-time addresses work whatever else is broken. */
 export function waysForPeople(
-  site: Site,
+  sessions: BrowserSessions,
   stateFolder: string,
-  { standingCode, access: { passwords, tokens, identity, proxies } }: ServiceSetup,
+  { standingCode, access: { adminPassword, passwords, tokens, identity, proxies } }: ServiceSetup,
   terminal: Terminal,
+  provider: WayIn | null,
 ): readonly WayIn[] {
-  const sessions = new BrowserSessions(site, browserTokens(stateFolder));
+  const others = passwords ?? adminPassword;
+  const fileFor = others && ((name: string) => (name === firstAdministrator && adminPassword) || others);
   const bearer = tokens === null ? [] : [bearerWay(tokens)];
   const cookies = [
     addressWay(sessions, oneTimeCodes(stateFolder), standingCode),
-    passwords && passwordWay(sessions, passwords, proxies, terminal),
+    fileFor && passwordWay(sessions, fileFor, proxies, terminal),
     tokens && tokenWay(sessions, tokens),
+    provider,
   ].filter((way) => way !== null);
   if (identity === null) return [...bearer, ...cookies];
   const proxy = proxyWay(identity, proxies, terminal);

@@ -1,7 +1,7 @@
 /** The bodies of `/api/v1`. Fields may be added, but none is renamed or removed. */
 import * as v from 'valibot';
 import { severities } from '../../domain/cluster/diagnosis/finding';
-import { streamStates } from '../metrics';
+import { streamStates } from '../metrics/metrics';
 
 const about = <Schema extends v.GenericSchema>(schema: Schema, text: string) => v.pipe(schema, v.description(text));
 const whole = v.pipe(v.number(), v.integer());

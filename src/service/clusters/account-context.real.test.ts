@@ -6,6 +6,7 @@ import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import { ActionsModule } from '../../engine/modules/actions/module';
 import { natsHome, valueOf } from '../../testing/nats-home';
 import { temporaryFolder } from '../../testing/state-folder';
+import { newContentTotal } from '../guard/content-ledger';
 import { lockStateFolder } from '../state/state-folder';
 import { openCluster } from './open-cluster';
 import { readClusters } from './read-clusters';
@@ -28,7 +29,7 @@ async function serve(main: Cluster, other: Cluster) {
   const terminal = { say: vi.fn(), warn: vi.fn(), explain: vi.fn() };
   const [setup] = valueOf(readClusters({ context: ['main'], 'account-context': ['app'] }, env, terminal));
   const state = valueOf(await lockStateFolder(temporaryFolder(), terminal.warn));
-  const deps = { state, label: null, build: 'test', webhook: null, terminal };
+  const deps = { state, label: null, build: 'test', webhook: null, contentTotal: newContentTotal(), terminal };
   const cluster = await openCluster(setup, deps);
   valueOf(await cluster.start(''));
   const accounts = (await cluster.holder.session?.modules?.get(ActionsModule).commands())?.accounts

@@ -11,7 +11,7 @@ import type { Result } from '../../lib/result';
 import type { ClusterApi } from '../api/cluster-api';
 import type { StartFailure } from '../failure';
 import type { FileCalls } from '../files/file-calls';
-import type { Metric } from '../metrics';
+import type { Metric } from '../metrics/metrics';
 import type { LockedFolder } from '../state/state-folder';
 import type { Terminal } from '../terminal';
 import type { ListedState } from './cluster-list';

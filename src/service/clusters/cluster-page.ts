@@ -1,3 +1,4 @@
+import { askedIn } from '../../contract/contract';
 import { limitsOf } from '../../contract/limits';
 import type { DownloadSource } from '../../domain/account/queries/querying-page';
 import type { Person } from '../../domain/session/access/roles';
@@ -14,6 +15,7 @@ import { concealFrom } from '../guard/conceal';
 import { PageGuard } from '../guard/page-guard';
 import { readPageMessage, type PageMessage } from '../guard/page-message';
 import type { PageLine } from '../http/page-line';
+import { withFacts, type Terminal } from '../terminal';
 import type { OpenCluster } from './open-cluster';
 
 const rowCodec = new Codec();
@@ -52,14 +54,17 @@ export class ClusterPage {
   readonly #files: PageFiles;
   readonly #codec: Codec;
   readonly #page: ServedPage;
+  readonly #refusals: Terminal;
 
   constructor(
     private readonly line: PageLine,
-    { holder, tenantGuard, files: { awaited, downloads } }: OpenCluster,
+    { holder, terminal, tenantGuard, files: { awaited, downloads } }: OpenCluster,
     private readonly person: Person,
     tenant: Tenant | undefined,
   ) {
     const { clock } = holder.engine;
+    const { name, role, account } = person;
+    this.#refusals = withFacts({ event: 'refusal', person: name, role, account }, terminal);
     this.#guard = new PageGuard(person, clock, tenantGuard);
     this.#files = new PageFiles(awaited, clock, (message) => this.#send(message));
     this.#codec = new Codec(this.#files);
@@ -97,6 +102,7 @@ export class ClusterPage {
   }
 
   #close(code: number, reason: string): void {
+    this.#refusals.warn(`Closed a page: ${reason}.`);
     this.line.close(code, reason);
     this.stop();
   }
@@ -108,8 +114,17 @@ export class ClusterPage {
     }
     const verdict = this.#guard.check(message);
     if (verdict.kind === 'pass') this.#page.receive(verdict.message);
-    else if (verdict.kind === 'refuse') this.#send(verdict.response);
+    else if (verdict.kind === 'refuse') this.#refuse(message, verdict.response);
     else this.#close(1008, verdict.reason);
+  }
+
+  #refuse(message: PageMessage, response: FromEngine): void {
+    const asked =
+      message.type === 'req' ? askedIn(message.op, message.args) : 'topic' in message && `watch:${message.topic}`;
+    this.#refusals.warn(`Refused ${asked || 'an unknown operation'}.`, {
+      reason: 'error' in response ? response.error.code : undefined,
+    });
+    this.#send(response);
   }
 
   #fromEngine(message: FromEngine): void {

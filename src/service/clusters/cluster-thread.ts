@@ -3,6 +3,7 @@ import type { DurationMs } from '../../domain/base/time';
 import { systemClock } from '../../engine/system-clock';
 import { invariant } from '../../lib/invariant';
 import type { ServiceFlags } from '../command-line';
+import type { ContentTotal } from '../guard/content-ledger';
 import { keepHeapSmall } from '../memory';
 import { StateDisk } from '../state/state-disk';
 import type { Terminal } from '../terminal';
@@ -18,19 +19,20 @@ const diskCheck: DurationMs = 1000;
 export interface ThreadSetup extends Pick<ClusterSetup, 'id' | 'label' | 'settings'> {
   readonly flags: ServiceFlags;
   readonly build: string;
+  readonly contentTotal: ContentTotal;
   /** Locked by the service. */
   readonly stateFolder: string;
 }
 
 /** All that such a thread does. If it cannot open its cluster, it ends with the error. */
 export function runClusterThread(port: MessagePort, setup: ThreadSetup): void {
-  const { label, build, stateFolder: path } = setup;
+  const { label, build, contentTotal, stateFolder: path } = setup;
   keepHeapSmall();
   serveCalls(port, async (service) => {
     const terminal: Terminal = {
-      say: (text) => void service.say(text),
-      warn: (text) => void service.warn(text),
-      explain: (failure) => void service.explain(failure),
+      say: (text, facts) => void service.say(text, facts),
+      warn: (text, facts) => void service.warn(text, facts),
+      explain: (failure, facts) => void service.explain(failure, facts),
     };
     const disk = new StateDisk({
       folder: path,
@@ -44,7 +46,7 @@ export function runClusterThread(port: MessagePort, setup: ThreadSetup): void {
     setInterval(() => void service.diskFault().then((cause) => (shared = cause)), diskCheck);
     const state = { path, fault: () => disk.fault ?? shared };
     const { cluster: own, webhook } = readAgain(setup);
-    const cluster = await openCluster(own, { state, label, build, webhook, terminal });
+    const cluster = await openCluster(own, { state, label, build, webhook, contentTotal, terminal });
     process.on('uncaughtException', cluster.holder.fault);
     process.on('unhandledRejection', cluster.holder.fault);
     return { ...cluster, stop: () => cluster.stop().then(() => disk.close()) };

@@ -1,9 +1,12 @@
 import { join } from 'node:path';
 import { createCommands } from '../../commands/create-commands';
 import type { DurationMs } from '../../domain/base/time';
+import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import type { ClusterTag } from '../../domain/session/installation/served-clusters';
 import type { EngineDeps } from '../../engine/deps';
+import { BalancesModule } from '../../engine/modules/balances/module';
+import { DiagnosisModule } from '../../engine/modules/diagnosis/module';
 import type { SessionHolder } from '../../engine/session/session-holder';
 import { systemClock } from '../../engine/system-clock';
 import { err, ok, type Result } from '../../lib/result';
@@ -12,15 +15,19 @@ import type { StartFailure } from '../failure';
 import { AwaitedRanges } from '../files/awaited-ranges';
 import { Downloads } from '../files/downloads';
 import type { ServiceFiles } from '../files/file-calls';
+import { ContentLedger, type ContentTotal } from '../guard/content-ledger';
 import { TenantGuard } from '../guard/tenant-guard';
 import { knownServers } from '../known-servers';
-import type { MetricsInput } from '../metrics';
+import { withActionLog } from '../log/action-log';
+import { logCluster } from '../log/cluster-log';
+import { assetMetrics } from '../metrics/asset-metrics';
+import type { Metric, MetricsInput } from '../metrics/metrics';
 import { Monitoring } from '../monitoring/monitoring';
 import { serviceTransport } from '../nats/service-transport';
 import { fileHistoryStore } from '../state/history-store';
 import type { LockedFolder } from '../state/state-folder';
 import { openStores } from '../state/state-stores';
-import type { Terminal } from '../terminal';
+import { withFacts, type Terminal } from '../terminal';
 import type { WebhookSetup } from '../webhook/setup';
 import { readWebhookState, Webhook } from '../webhook/webhook';
 import type { ClusterSetup } from './read-clusters';
@@ -31,12 +38,14 @@ export interface ClusterDeps {
   /** `null`: the service has no other cluster. */
   readonly label: string | null;
   readonly build: string;
+  readonly contentTotal: ContentTotal;
   readonly webhook: WebhookSetup | null;
   readonly terminal: Terminal;
 }
 
 export interface OpenCluster extends ClusterTag {
   readonly holder: SessionHolder;
+  readonly terminal: Terminal;
   readonly webhook: Webhook | null;
   readonly files: ServiceFiles;
   readonly tenantGuard: TenantGuard;
@@ -61,16 +70,18 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     servers,
     streaming.map((system) => system.target),
   );
+  const aboutConnection = withFacts({ event: 'connection' }, terminal);
   const monitoring =
     monitors.length === 0
       ? null
-      : new Monitoring({ ...setup, wereReached: servers.wereReached, connectNats, terminal });
+      : new Monitoring({ ...setup, wereReached: servers.wereReached, connectNats, terminal: aboutConnection });
   const clock = { ...systemClock(), processorTime };
   const downloads = await Downloads.open({ folder: join(state.path, 'downloads'), clock, warn: terminal.warn });
   const history = fileHistoryStore(state.path, terminal.warn);
   const stored = await openStores(state.path, terminal.warn);
   const engine: EngineDeps = {
     ...stored.stores,
+    audit: withActionLog(stored.stores.audit, terminal, clock),
     isLabelled: true,
     entry: 'full',
     build,
@@ -79,6 +90,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     streaming: streaming.map(({ signIn }) => signIn),
     history,
     stateFault: state.fault,
+    contentBudget: new ContentLedger(deps.contentTotal, terminal),
     // The default is a tenth of the memory that the model of 10,000 streams takes.
     maxRecordingBytes: 1024 * 1024,
     keys: null,
@@ -87,6 +99,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
   };
   const session = new ClusterSession(engine, { ...setup, monitoring, terminal, onConnected: () => servers.reached() });
   const { holder } = session;
+  const stopLogging = logCluster(session, terminal);
   let listening = '';
   const webhook =
     deps.webhook &&
@@ -103,6 +116,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     id,
     label,
     holder,
+    terminal,
     webhook,
     files: { awaited: new AwaitedRanges(clock), downloads },
     tenantGuard: new TenantGuard(clock),
@@ -111,6 +125,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
       webhook,
       isStateFailing: state.fault() !== null,
       now: clock.now(),
+      ofAssets: (model) => metricsOfAssets(holder, model, setup.maxSeries),
     }),
     async start(url) {
       listening = url;
@@ -118,20 +133,28 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
       if (!signedIn.ok) {
         const failure = session.explain(signedIn.error);
         if (servers.wereReached && outageProblems.includes(signedIn.error.code))
-          terminal.warn(`${failure.problem} Trying again until the cluster responds.`);
-        else if (label === null) return err(failure);
-        else terminal.explain({ ...failure, next: `${failure.next}\nTrying again until it succeeds.` });
+          aboutConnection.warn(`${failure.problem} Trying again until the cluster responds.`);
+        else if (label === null && !setup.isAwaited) return err(failure);
+        else aboutConnection.explain({ ...failure, next: `${failure.next}\nTrying again until it succeeds.` });
       }
       webhook?.start();
       return ok(null);
     },
     async stop() {
+      stopLogging();
       session.stop();
       await Promise.all([webhook?.stop(), history.settled()]);
       await downloads.close();
       await stored.close();
     },
   };
+}
+
+function metricsOfAssets({ session }: SessionHolder, model: ClusterModel, maxSeries: number): readonly Metric[] {
+  const modules = session?.modules;
+  if (!modules || maxSeries === 0) return [];
+  const losses = modules.get(DiagnosisModule).losses.values();
+  return assetMetrics({ model, balances: modules.get(BalancesModule).book, losses }, maxSeries);
 }
 
 function processorTime(): DurationMs {

@@ -43,9 +43,13 @@ export async function openClusters(
     .map(({ setup: cluster, state }) => {
       const label = isAlone ? null : cluster.label;
       const deps = { state, label, terminal: terminalOf(label, terminal) };
-      if (!isAlone || state.path !== home) deps.terminal.say(`Audit log and history: ${state.path}`);
+      if (!isAlone || state.path !== home)
+        deps.terminal.say(`Audit log and history: ${state.path}`, { event: 'start' });
       const run = runCluster(setup, cluster, deps);
-      return { ...run, served: new ServedCluster(run.port, { ...cluster, ...deps, fault }) };
+      return {
+        ...run,
+        served: new ServedCluster(run.port, { ...cluster, ...deps, labelInRoles: cluster.label, fault }),
+      };
     });
   const [first, ...others] = all.map(({ served }) => served);
   invariant(first !== undefined, 'a service has a cluster');

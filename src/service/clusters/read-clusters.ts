@@ -24,6 +24,10 @@ export interface ClusterSetup extends ClusterConfig {
   /** Users of accounts, for publishing, keys, objects and backups. */
   readonly accounts: readonly NatsTarget[];
   readonly streaming: readonly StreamingSetup[];
+  /** The limit for the metrics of its streams and consumers. 0: there are none. */
+  readonly maxSeries: number;
+  /** The service starts even if it has never been reached. */
+  readonly isAwaited: boolean;
 }
 
 /** In the order of the command line. */
@@ -50,8 +54,15 @@ export function readClusters(
       problem: '--config is given twice for the same clusters.',
       next: `Give --config FILE once for all, and --config LABEL=FILE once for any of these: ${labels.join(', ')}.`,
     });
+  const maxSeries = Number(flags['metrics-series'] ?? 0);
+  if (!Number.isInteger(maxSeries) || maxSeries < 0 || maxSeries > 100_000)
+    return err({
+      problem: '--metrics-series must be a number from 0 to 100000.',
+      next: 'See docs/operate/metrics.md.',
+    });
   const systems = readStreaming(flags, env, labels);
   if (!systems.ok) return systems;
+  const isAwaited = flags['wait-for-cluster'] === true;
   const clusters: ClusterSetup[] = [];
   for (const { label, target } of named.value) {
     const { warn } = terminalOf(labels.length > 1 ? label : null, terminal);
@@ -72,7 +83,16 @@ export function readClusters(
     const monitors = readMonitors(flags, labels, label);
     if (!monitors.ok) return monitors;
     const sources = { target, hasUser: !isMonitorAlone(flags, env), monitors: monitors.value };
-    clusters.push({ id: safeName(label), label, ...sources, accounts: users, streaming, ...settings.value });
+    clusters.push({
+      id: safeName(label),
+      label,
+      ...sources,
+      accounts: users,
+      streaming,
+      maxSeries,
+      isAwaited,
+      ...settings.value,
+    });
   }
   const [first, ...rest] = clusters;
   invariant(first !== undefined, 'there is a target even without --context');

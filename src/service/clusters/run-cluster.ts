@@ -17,17 +17,17 @@ export interface ClusterRun {
 
 /** Each of several clusters gets a thread, so that none waits for another. A single one is spared the memory for that. */
 export function runCluster(
-  { build, script, flags, webhook }: ServiceSetup,
+  { build, script, flags, webhook, contentTotal }: ServiceSetup,
   cluster: ClusterSetup,
   deps: Pick<ClusterDeps, 'state' | 'label' | 'terminal'>,
 ): ClusterRun {
   if (deps.label === null || script === undefined) {
     const { port1, port2 } = new MessageChannel();
-    serveCalls(port2, () => openCluster(cluster, { ...deps, build, webhook }));
+    serveCalls(port2, () => openCluster(cluster, { ...deps, build, webhook, contentTotal }));
     return { port: port1, broken: new Promise(() => undefined), end: () => port1.close() };
   }
   const { id, label, settings } = cluster;
-  const workerData: ThreadSetup = { id, label, settings, flags, build, stateFolder: deps.state.path };
+  const workerData: ThreadSetup = { id, label, settings, flags, build, contentTotal, stateFolder: deps.state.path };
   const thread = new Worker(script, { workerData, name: id });
   const broken = new Promise<StartFailure>((resolve) => {
     thread.on('error', (error) => resolve(explain(label, error)));

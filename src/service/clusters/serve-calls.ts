@@ -4,7 +4,7 @@ import { ClusterApi } from '../api/cluster-api';
 import { auditRoute } from '../audit-route';
 import { fileCalls } from '../files/file-calls';
 import type { PageLine } from '../http/page-line';
-import { metricsOf } from '../metrics';
+import { metricsOf } from '../metrics/metrics';
 import { linkOver, type ClusterCalls, type Remote, type ServiceCalls } from './calls';
 import { listedState } from './cluster-list';
 import { greetPage, type ClusterPage } from './cluster-page';

@@ -1,12 +1,15 @@
 import { ServerResponse } from 'node:http';
 import { BlockList } from 'node:net';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { systemClock } from '../../engine/system-clock';
 import { ok } from '../../lib/result';
 import { requestFrom } from '../../testing/http-request';
 import type { Admission } from '../access/admission';
 import { proxyWay } from '../access/proxy-way';
 import type { Place } from '../http/place';
+import { serviceLog } from '../log/service-log';
 import type { ServedCluster } from '../served-cluster';
+import { processTerminal } from '../terminal';
 import { FrameTokens, type IssuedToken } from './frame-tokens';
 import { serveFrameTokens } from './tokens-route';
 
@@ -19,7 +22,9 @@ const dana = { name: 'dana', role: 'operator', account: 'ORDERS', scopes: ['read
 
 function setUp(label: string | null = null) {
   const lines: string[] = [];
-  const terminal = { say: (line: string) => void lines.push(line), warn: vi.fn(), explain: vi.fn() };
+  const printing = vi.spyOn(console, 'log').mockImplementation((line: string) => void lines.push(line));
+  onTestFinished(() => printing.mockRestore());
+  const terminal = serviceLog('text', processTerminal, systemClock());
   const deps = { frameTokens: new FrameTokens(() => 0), terminal };
   const cluster = { id: 'eu', label, hasSharedPrefix: false } as unknown as ServedCluster;
   const ask = async (method: string, rest: string, body: object = {}, issuer = backEnd) => {
@@ -39,9 +44,11 @@ function setUp(label: string | null = null) {
 it('refuses to issue for an administrator whom a proxy admitted, who may still revoke', async () => {
   const proxies = new BlockList();
   proxies.addAddress('127.0.0.1');
-  const roles = () => ok(new Map([['bob', { role: 'administrator' } as const]]));
-  const way = proxyWay({ userHeader: 'user', groupsHeader: undefined, roles }, proxies, { warn: vi.fn() });
-  const place = { target: new URL('http://service/') } as Place;
+  const roles = () => ok(new Map([['bob', new Map([[null, { role: 'administrator' } as const]])]]));
+  const way = proxyWay({ userHeader: 'user', groupsHeader: undefined, groupsSeparator: ',', roles }, proxies, {
+    warn: vi.fn(),
+  });
+  const place = { target: new URL('http://service/'), cluster: { labelInRoles: 'prod' } } as unknown as Place;
   const decision = await way.admit(requestFrom('127.0.0.1', { user: ['bob'] }), place);
   const bob = decision?.ok === true ? decision.value : expect.unreachable();
   const { ask, issue } = setUp();

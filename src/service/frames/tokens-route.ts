@@ -7,7 +7,7 @@ import type { HttpCall } from '../http/place';
 import { refuse, sendJson } from '../http/reply';
 import { terminalOf, type Terminal } from '../terminal';
 import { tokenLimits, type FrameTokens, type IssuedToken } from './frame-tokens';
-import { tokenLine } from './token-log';
+import { logToken } from './token-log';
 import { readTokenRequest } from './token-request';
 
 export const frameTokensPath = '/frame-tokens';
@@ -71,7 +71,7 @@ async function issue(
   if (asked.value.person.account !== undefined && cluster.hasSharedPrefix) return err(noTenants);
   const issued = frameTokens.issue({ ...asked.value, cluster: cluster.id, isIssuerValid: issuer.isStillValid });
   if (!issued.ok) return err(tooMany[issued.error]);
-  terminalOf(cluster.label, terminal).say(tokenLine('issued', issuer.person, { ...asked.value, id: issued.value.id }));
+  logToken(terminalOf(cluster.label, terminal), 'issued', issuer.person, { ...asked.value, id: issued.value.id });
   return issued;
 }
 
@@ -91,7 +91,7 @@ function revoke(
     cluster.id,
     (token) => isWithin(issuer, token.person) && (token.id === id || isNamed(token.person)),
   );
-  for (const token of revoked) terminalOf(cluster.label, terminal).say(tokenLine('revoked', issuer, token));
+  for (const token of revoked) logToken(terminalOf(cluster.label, terminal), 'revoked', issuer, token);
   return ok({ revoked: revoked.length });
 }
 

@@ -28,3 +28,24 @@ test('the audit log names a key only to those who may read keys', () => {
   expect(roles.filter((role) => isTold({ role }))).toEqual(['operator', 'administrator']);
   expect(isTold({ role: 'operator', scopes: ['read', 'publish'] })).toBe(false);
 });
+
+test('the filter of a reader of keys is shown only to those who may read keys', () => {
+  const row = (durable: boolean, key: string) => ({
+    handle: 1,
+    row: { config: { durable, filterSubjects: [`$KV.b.${key}`] } },
+  });
+  const rows = [row(false, 'salary.ann'), row(false, '>'), row(true, 'orders.>')];
+  const patch = {
+    type: 'patch',
+    watch: 1,
+    topic: 'consumers',
+    epoch: 1,
+    seq: 1,
+    count: 3,
+    rows,
+    gone: [],
+    last: true,
+  } as const;
+  expect(concealFrom({ name: 'bob', role: 'viewer' }, patch)).toMatchObject({ rows: rows.with(0, row(false, '•••')) });
+  expect(concealFrom({ name: 'bob', role: 'operator' }, patch)).toBe(patch);
+});

@@ -7,6 +7,7 @@ import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/findi
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
 import type { Person } from '../../domain/session/access/roles';
 import type { EngineStatus, FromEngine, PatchMessage } from '../../engine/protocol';
+import { withoutKeysInFilters } from './conceal-keys';
 
 /** The values of findings that name clients. */
 const aboutClients: readonly string[] = ['client', 'user', 'users', 'address', 'addresses'];
@@ -15,7 +16,10 @@ const streamingRun = v.object({ task: v.object({ kind: v.literal('streamingMove'
 const idKey = randomBytes(32);
 
 /** A message from the engine without what this person may not learn. `null`: nothing is left. */
-export function concealFrom(person: Person, message: FromEngine): FromEngine | null {
+export function concealFrom(person: Person, whole: FromEngine): FromEngine | null {
+  // Editing a consumer takes its real filter.
+  const message =
+    may(person, 'query:message') || may(person, 'query:streamConsumers') ? whole : withoutKeysInFilters(whole);
   // An internal error may quote anything, also from another page's request. The service prints it.
   if (message.type === 'fault') return null;
   if (message.type === 'res' && !message.ok && message.error.code === 'bug' && !may(person, 'recording'))

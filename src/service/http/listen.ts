@@ -1,6 +1,7 @@
 import { createServer, type Server } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { err, ok, type Result } from '../../lib/result';
+import type { AccessSetup } from '../access/access-setup';
 import type { Watched } from '../access/watched';
 import type { StartFailure } from '../failure';
 import type { Certificate } from './certificate';
@@ -19,13 +20,16 @@ const timeouts = {
 };
 const idleTimeout = 300_000;
 const maxConnections = 4096;
+/** A proxy that signs people in passes on its cookie, tokens and groups, which can exceed Node's 16 KiB. */
+const maxProxyHeaderBytes = 64 * 1024;
 
 /** `port` 0: any free one. With a certificate, it serves HTTPS. */
 export function listen(
-  { address, certificate }: { readonly address: string; readonly certificate: Watched<Certificate> | null },
+  { address, certificate, identity }: Pick<AccessSetup, 'address' | 'certificate' | 'identity'>,
   port: number,
 ): Promise<Result<Listening, StartFailure>> {
-  const server = certificate === null ? createServer(timeouts) : secureServer(certificate);
+  const options = { ...timeouts, ...(identity && { maxHeaderSize: maxProxyHeaderBytes }) };
+  const server = certificate === null ? createServer(options) : secureServer(certificate, options);
   server.maxConnections = maxConnections;
   server.timeout = idleTimeout;
   return new Promise((resolve) => {
@@ -38,8 +42,8 @@ export function listen(
 }
 
 /** Each new connection gets the newest certificate that is usable. */
-function secureServer(certificate: Watched<Certificate>): Server {
-  const server = createSecureServer(timeouts);
+function secureServer(certificate: Watched<Certificate>, options: typeof timeouts): Server {
+  const server = createSecureServer(options);
   let used: Certificate | null = null;
   const renew = () => {
     const now = certificate();

@@ -1,5 +1,5 @@
 import type { WebSocket } from 'ws';
-import { limitsOf } from '../../contract/limits';
+import { limitsOf, tenantLimits } from '../../contract/limits';
 import type { Person } from '../../domain/session/access/roles';
 
 /** While more than this waits to be sent (bytes), messages that are repeated every second are left out. */
@@ -19,9 +19,15 @@ interface Listener {
 }
 
 /** Neither a page that does not read nor one that writes faster than its cluster reads can fill the service's memory. */
-export function lineOver(socket: WebSocket, person: Person, { receive, end }: Listener): PageLine {
+export function lineOver(
+  socket: WebSocket,
+  person: Person,
+  { receive, end }: Listener,
+  ofAccount?: Set<WebSocket>,
+): PageLine {
   let untaken = 0;
-  socket.on('close', end);
+  ofAccount?.add(socket);
+  socket.on('close', end).on('close', () => ofAccount?.delete(socket));
   socket.on('message', (data) => {
     if (socket.readyState !== socket.OPEN) return;
     untaken += 1;
@@ -37,10 +43,18 @@ export function lineOver(socket: WebSocket, person: Person, { receive, end }: Li
       if (socket.readyState !== socket.OPEN || (isRepeated && socket.bufferedAmount > maxBacklog)) return;
       if (socket.bufferedAmount > limitsOf(person).unreadBytes) socket.terminate();
       else socket.send(data);
+      if (ofAccount && socket.bufferedAmount > maxBacklog) shedSlowest([...ofAccount]);
     },
     close(code, reason) {
       socket.close(code, reason);
       end();
     },
   };
+}
+
+/** A tenant can open more pages, so the limit is for all of them together. */
+function shedSlowest(sockets: readonly WebSocket[]): void {
+  const open = sockets.filter((socket) => socket.readyState === socket.OPEN);
+  if (open.reduce((sum, { bufferedAmount }) => sum + bufferedAmount, 0) > tenantLimits.unreadBytes)
+    open.toSorted((one, other) => other.bufferedAmount - one.bufferedAmount)[0]?.terminate();
 }

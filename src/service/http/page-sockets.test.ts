@@ -1,10 +1,12 @@
 import { once } from 'node:events';
+import { BlockList } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { ok } from '../../lib/result';
 import type { Admission } from '../access/admission';
 import { Gate } from '../access/gate';
 import { siteOf } from '../access/site';
+import { AccessLog } from '../log/access-log';
 import type { ServedCluster } from '../served-cluster';
 import { listen } from './listen';
 import { PageSockets } from './page-sockets';
@@ -20,7 +22,7 @@ const admission = (session: string, isValid: boolean): Admission => ({
 /** Admits each page under the name that it gives, but only until its next check. */
 async function setUp() {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
-  const listening = await listen({ address: '127.0.0.1', certificate: null }, 0);
+  const listening = await listen({ address: '127.0.0.1', certificate: null, identity: null }, 0);
   if (!listening.ok) throw new Error(listening.error.problem);
   const { server, port } = listening.value;
   const site = siteOf({ address: '127.0.0.1', url: null, isLocal: true }, port);
@@ -28,6 +30,7 @@ async function setUp() {
     site,
     [{ admit: (_, { target }) => Promise.resolve(ok(admission(target.searchParams.get('name') ?? '', false))) }],
     null,
+    new AccessLog({ say: vi.fn(), warn: vi.fn(), explain: vi.fn() }, new BlockList()),
   );
   const sockets = new PageSockets(gate, [cluster]);
   server.on('upgrade', (request, connection, head) => void sockets.upgrade(request, connection, head));
@@ -44,10 +47,11 @@ async function setUp() {
   return { sockets, open };
 }
 
-it('closes a page whose admission has run out within a second, unless it was renewed', async () => {
+it('closes a page whose admission has run out within a second, unless it was renewed in its cluster', async () => {
   const { sockets, open } = await setUp();
   const [renewed, other] = [await open('alice'), await open('bob')];
-  sockets.renew(admission('alice', true));
+  sockets.renew(admission('alice', true), 'one');
+  sockets.renew(admission('bob', true), 'another');
   vi.advanceTimersByTime(1000);
   expect(await once(other, 'close')).toContain(1008);
   renewed.ping();

@@ -27,6 +27,8 @@ const maxPagesOfTenants = 1500;
 
 interface OpenPage {
   admission: Admission;
+  /** Its id. The same session may have other rights in another. */
+  readonly cluster: string;
   readonly close: PageLine['close'];
   isResponding: boolean;
 }
@@ -53,6 +55,7 @@ export class PageSockets {
     const { cluster, target } = place.value;
     const admitted = await this.gate.admit(request, place.value);
     if (!admitted.ok || !this.#hasRoomFor(admitted.value)) {
+      if (!admitted.ok) this.gate.log.responded(request, admitted.error.status, place.value);
       refuse(connection, admitted.ok ? tooManyPages : admitted.error);
       return;
     }
@@ -63,7 +66,7 @@ export class PageSockets {
     }
     socketServer(limitsOf(person).messageBytes).handleUpgrade(request, connection, head, (socket) => {
       const close = cluster.servePage(socket, target.searchParams.get('build'), person);
-      const page: OpenPage = { admission: admitted.value, close, isResponding: true };
+      const page: OpenPage = { admission: admitted.value, cluster: cluster.id, close, isResponding: true };
       this.#pages.set(socket, page);
       socket.on('pong', () => (page.isResponding = true));
       for (const sign of ['pong', 'message']) socket.on(sign, () => page.admission.noteContact?.());
@@ -79,9 +82,9 @@ export class PageSockets {
   }
 
   /** Gives the pages of a session its newest admission, since one by a proxy or a frame token lasts only minutes. */
-  renew(admission: Admission): void {
+  renew(admission: Admission, cluster: string): void {
     for (const [socket, page] of this.#pages) {
-      if (page.admission.session !== admission.session) continue;
+      if (page.admission.session !== admission.session || page.cluster !== cluster) continue;
       if (rightsKey(page.admission.person) === rightsKey(admission.person)) page.admission = admission;
       else expel(socket, page);
     }

@@ -14,3 +14,12 @@ export function refuse(response: ServerResponse, { status, text, headers = {} }:
   for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
   end(response, status, text);
 }
+
+export interface Redirection {
+  readonly to: string;
+  readonly cookies: readonly string[];
+}
+
+export function redirect(response: ServerResponse, { to, cookies }: Redirection): void {
+  response.writeHead(303, { Location: to, 'Set-Cookie': [...cookies], 'Cache-Control': 'no-store' }).end();
+}

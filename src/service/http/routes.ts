@@ -1,6 +1,8 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { may, type Operation } from '../../contract/contract';
-import type { Admission } from '../access/admission';
+import { oidcPaths } from '../../domain/session/access/sign-in';
+import { err } from '../../lib/result';
+import type { Admission, HttpRefusal } from '../access/admission';
 import type { Gate } from '../access/gate';
 import { holderKey } from '../access/holder';
 import { forbidden } from '../access/refusals';
@@ -9,15 +11,16 @@ import { apiPath } from '../api/endpoints';
 import { filesPath } from '../files/addresses';
 import { serveFileRequest } from '../files/file-requests';
 import { frameTokensPath, serveFrameTokens, type TokensRouteDeps } from '../frames/tokens-route';
-import { metricsType, renderMetrics } from '../metrics';
-import type { ServedClusters } from '../served-cluster';
+import { metricsType, renderMetrics } from '../metrics/metrics';
+import type { OidcFlow } from '../oidc/oidc-flow';
+import type { ServedCluster, ServedClusters } from '../served-cluster';
 import type { Walls } from '../walls/walls';
 import { serveWalls } from '../walls/walls-route';
 import { serveOutsideClusters } from './cluster-paths';
 import { securityHeaders } from './headers.mjs';
 import type { PageSockets } from './page-sockets';
 import { placeOf, type HttpCall } from './place';
-import { refuse, send, sendJson } from './reply';
+import { redirect, refuse, send, sendJson } from './reply';
 import { end } from './respond.mjs';
 import { serveSession } from './session-route';
 import { sendFile } from './static-files.mjs';
@@ -29,7 +32,13 @@ export interface RouteDeps extends TokensRouteDeps {
   readonly sockets: PageSockets;
   readonly clusters: ServedClusters;
   readonly walls: Walls;
+  readonly oidc: OidcFlow | null;
 }
+
+const noMetricsToken: HttpRefusal = {
+  status: 401,
+  text: 'Send the token of --metrics-token-file as "Authorization: Bearer TOKEN", or use a signed-in browser.',
+};
 
 /** Handles every request that is not for a WebSocket. */
 export async function route(deps: RouteDeps, request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -37,6 +46,8 @@ export async function route(deps: RouteDeps, request: IncomingMessage, response:
   const wsOrigins = deps.gate.site.socketOrigins(request);
   const place = placeOf(request, deps.clusters);
   const path = place.ok ? place.value.target.pathname : null;
+  if (foreign !== null) deps.gate.log.decided(request, err(foreign));
+  response.once('finish', () => deps.gate.log.responded(request, response.statusCode, place.ok ? place.value : null));
   const frameOrigins = place.ok && foreign === null ? place.value.cluster.frameOrigins : [];
   for (const [name, value] of Object.entries(securityHeaders({ wsOrigins, frameOrigins }, path)))
     response.setHeader(name, value);
@@ -62,10 +73,11 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
     else end(response, 403, forbidden(admitted.value.person, operation));
   };
 
-  if (path === '/session') await serveSession(deps.gate, deps.sockets, call);
+  if (path === '/session') await serveSession(deps, call);
+  else if (deps.oidc && (path === oidcPaths.start || path === oidcPaths.callback)) await serveOidc(deps.oidc, call);
   else if (path === '/metrics') await scrape(deps, call);
   else if (path === apiPath || path.startsWith(`${apiPath}/`)) await serveApi(deps.gate, call);
-  else if (path === '/clusters') await guarded('listClusters', () => sendList(deps.clusters, response));
+  else if (path === '/clusters') await guarded('listClusters', () => sendList(deps, call));
   else if (path === '/webhook')
     await guarded(isPost ? 'testWebhook' : 'webhookStatus', async ({ person }) => {
       if (isPost) await cluster.calls.testWebhook(person);
@@ -84,18 +96,23 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
   else sendFile(deps.pages, path, request, response);
 }
 
-async function scrape({ gate, clusters }: RouteDeps, call: HttpCall): Promise<void> {
-  const { request, response } = call;
-  const refusal = await gate.checkMetrics(request, call);
-  if (refusal === null) await sendMetrics(clusters, response);
-  else refuse(response.setHeader('WWW-Authenticate', 'Bearer'), refusal);
+async function serveOidc(flow: OidcFlow, call: HttpCall): Promise<void> {
+  const step = await (call.target.pathname === oidcPaths.start ? flow.start(call) : flow.finish(call));
+  if (step.ok) redirect(call.response, step.value);
+  else refuse(call.response, step.error);
 }
 
-async function sendMetrics(clusters: ServedClusters, response: ServerResponse): Promise<void> {
+async function scrape({ gate, clusters }: RouteDeps, call: HttpCall): Promise<void> {
+  const own = await gate.clustersOf(call, clusters, 'metrics');
+  if (own.length > 0) await sendMetrics(own, call.response);
+  else refuse(call.response.setHeader('WWW-Authenticate', 'Bearer'), noMetricsToken);
+}
+
+async function sendMetrics(clusters: readonly ServedCluster[], response: ServerResponse): Promise<void> {
   send(response, metricsType, renderMetrics(await Promise.all(clusters.map((cluster) => cluster.metrics()))));
 }
 
-function sendList(clusters: ServedClusters, response: ServerResponse): void {
-  const list = clusters.map((cluster) => cluster.listed());
-  sendJson(response, list);
+async function sendList({ gate, clusters }: RouteDeps, call: HttpCall): Promise<void> {
+  const list = (await gate.clustersOf(call, clusters, 'listClusters')).map((cluster) => cluster.listed());
+  sendJson(call.response, list);
 }

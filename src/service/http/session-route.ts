@@ -6,6 +6,7 @@ import type { HttpRefusal, Proof } from '../access/admission';
 import type { Gate } from '../access/gate';
 import { rightsKey } from '../access/holder';
 import { digest } from '../access/secrets';
+import type { ServedClusters } from '../served-cluster';
 import { parseJson } from '../state/json-file';
 import type { PageSockets } from './page-sockets';
 import type { HttpCall } from './place';
@@ -21,22 +22,33 @@ const typedProof = v.variant('kind', [
   v.object({ kind: v.literal('token'), token: v.string() }),
 ]);
 
+interface SessionRouteDeps {
+  readonly gate: Gate;
+  readonly sockets: PageSockets;
+  readonly clusters: ServedClusters;
+}
+
 /** POST signs in and DELETE signs out. GET tells a page why its socket was refused, which browsers do not reveal. */
-export async function serveSession(gate: Gate, sockets: PageSockets, call: HttpCall): Promise<void> {
+export async function serveSession({ gate, sockets, clusters }: SessionRouteDeps, call: HttpCall): Promise<void> {
   const { request, response } = call;
   response.setHeader(signInHeaders.methods, ['address', ...gate.methods].join(' '));
   if (request.method === 'POST') return signIn(gate, call);
   const admitted = await gate.admit(request, call);
   if (admitted.ok && admitted.value.renewal !== undefined) response.setHeader('Set-Cookie', admitted.value.renewal);
-  if (!admitted.ok) refuse(response, admitted.error);
-  else if (request.method !== 'DELETE') {
-    sockets.renew(admitted.value);
+  if (!admitted.ok) {
+    const others = admitted.error.status === 403 ? await gate.clustersOf(call, clusters) : [];
+    const labels = new URLSearchParams(others.map(({ id, labelInRoles }) => [id, labelInRoles]));
+    if (others.length > 0) response.setHeader(signInHeaders.clusters, labels.toString());
+    refuse(response, admitted.error);
+  } else if (request.method !== 'DELETE') {
+    sockets.renew(admitted.value, call.cluster.id);
     response.setHeader(signInHeaders.holder, digest(rightsKey(admitted.value.person)));
     end(response, 200, 'Signed in.');
   } else if (admitted.value.signOut === undefined) end(response, 409, 'The service cannot end this kind of sign-in.');
   else {
     response.setHeader('Set-Cookie', await admitted.value.signOut());
     sockets.closeAllOf(admitted.value.session);
+    gate.log.signedOut(request, admitted.value.person);
     end(response, 200, 'Signed out.');
   }
 }

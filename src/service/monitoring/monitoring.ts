@@ -40,6 +40,7 @@ export class Monitoring {
   #ages = new Map<string, number>();
   #wereReached: boolean;
   #hasSystemUser = false;
+  #introduced = '';
   #ports: Ports | null = null;
   /** Trusts nothing until the files are read. */
   #tls: TlsFiles = { isNamed: false, secureContext: () => createSecureContext({ ca: [] }), certificate: null };
@@ -85,7 +86,7 @@ export class Monitoring {
     const ports = new Ports(options);
     const transport = new MonitoringTransport(ports, options);
     await ports.open().finally(onAbort(signal, () => transport.close()));
-    const { troubles, usable, unread } = ports;
+    const { troubles, usable } = ports;
     const mistake = troubles.find(({ isMistake }) => isMistake);
     if (usable.length === 0 || (mistake !== undefined && !this.#wereReached)) {
       transport.close();
@@ -93,15 +94,24 @@ export class Monitoring {
     }
     this.#wereReached = true;
     this.#ports = ports;
-    terminal.say(`Reading the monitoring ports of ${usable.flatMap(({ server }) => server?.name ?? []).join(', ')}.`);
-    if (user === null)
-      terminal.say('Without a user, Conclave is read-only. To make changes, add --server or --context.');
-    this.#report(troubles, surveysUntilReport);
-    if (unread.length > 0) terminal.explain(explainUnread(unread));
+    this.#introduce(ports, user);
     ports
       .follow(() => this.#report(ports.troubles, 1))
       .catch((error: unknown) => terminal.warn(`Internal error: ${String(error)}`));
     return ok(transport);
+  }
+
+  /** Once for the same servers, because a sign-in that fails later on is repeated every few seconds. */
+  #introduce({ troubles, usable, unread }: Ports, user: Transport | null): void {
+    const { terminal } = this.options;
+    const names = usable.flatMap(({ server }) => server?.name ?? []).join(', ');
+    if (names === this.#introduced) return;
+    this.#introduced = names;
+    terminal.say(`Reading the monitoring ports of ${names}.`);
+    if (user === null)
+      terminal.say('Without a user, Conclave is read-only. To make changes, add --server or --context.');
+    this.#report(troubles, surveysUntilReport);
+    if (unread.length > 0) terminal.explain(explainUnread(unread));
   }
 
   #report(troubles: readonly Trouble[], firstAge: number): void {

@@ -1,4 +1,5 @@
-import { isIP } from 'node:net';
+import { lookup, type LookupAddress } from 'node:dns';
+import { isIP, type LookupFunction } from 'node:net';
 import { checkServerIdentity, type ConnectionOptions } from 'node:tls';
 import type { ServerAddress } from './server-urls';
 import type { SocketFault } from './socket-fault';
@@ -31,11 +32,23 @@ export interface ChannelRoute {
   readonly tls: TlsFiles;
   /** The server's certificate must be valid for one of these. */
   readonly names: readonly string[];
+  readonly isBulk?: boolean;
 }
 
 /** Node gives up on each address of a host after 250 ms by default, which is too soon for a distant one. */
 export function tcpOptions({ address: { host, port } }: ChannelRoute) {
-  return { host, port, noDelay: true, autoSelectFamilyAttemptTimeout: 1500 };
+  return { host, port, noDelay: true, autoSelectFamilyAttemptTimeout: 1500, lookup: lookUpInAnyOrder };
+}
+
+/** A name may stand for all servers. A frozen one accepts connections, so it must not come first at every dial. */
+const lookUpInAnyOrder: LookupFunction = (host, options, done) => {
+  lookup(host, options, (error, found, family) => done(error, Array.isArray(found) ? rotated(found) : found, family));
+};
+
+/** Begins with any address of the family that the resolver prefers. */
+function rotated(addresses: readonly LookupAddress[]): LookupAddress[] {
+  const preferred = addresses.filter(({ family }) => family === addresses[0]?.family);
+  return [...new Set([...preferred.slice(Math.floor(Math.random() * preferred.length)), ...addresses])];
 }
 
 export function tlsOptions({ tls, names }: Pick<ChannelRoute, 'tls' | 'names'>): ConnectionOptions {

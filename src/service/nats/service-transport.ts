@@ -41,12 +41,22 @@ export function serviceTransport(
     const target = own ?? main;
     const known = streaming.includes(target) ? [] : mainServers.urls;
     const servers = target === main ? mainServers : new ServerList(target.addresses, known);
-    const wire = serviceWire(() => target.read(own ? undefined : options.credentials), servers, clock);
+    const wire = serviceWire(
+      () => target.read(own ? undefined : options.credentials),
+      servers,
+      clock,
+      options.isBulk === true,
+    );
     return connectTransport({ dialTimeoutMs, ...options, urls: target.signIn.urls }, clock, signal, wire);
   };
 }
 
-function serviceWire(read: () => ReturnType<NatsTarget['read']>, servers: ServerList, clock: Clock): Wire {
+function serviceWire(
+  read: () => ReturnType<NatsTarget['read']>,
+  servers: ServerList,
+  clock: Clock,
+  isBulk: boolean,
+): Wire {
   return {
     // The URLs are those of a target, which has checked them.
     checkUrl: ok,
@@ -58,7 +68,7 @@ function serviceWire(read: () => ReturnType<NatsTarget['read']>, servers: Server
       const access = read();
       if (!access.ok) return err({ ...fault('fileUnusable', access.error.problem), url });
       const { credentials } = access.value;
-      const route = routeTo(address, access.value, servers.configured);
+      const route = { ...routeTo(address, access.value, servers.configured), isBulk };
       let socket: ServerSocket | undefined;
       return ok({
         credentials,

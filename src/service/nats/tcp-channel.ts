@@ -1,6 +1,7 @@
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
+import { givingWay } from './give-way';
 import { readGreeting, type ServerGreeting } from './greeting';
 import { serverAddress } from './server-urls';
 import { probeSilence } from './silence-probe';
@@ -14,6 +15,7 @@ export class TcpChannel implements ByteChannel {
   #socket: Socket;
   #head = Buffer.alloc(0);
   #isOpen = false;
+  #pass = (bytes: Uint8Array) => this.events.received(bytes);
   /** The server has asked for a client certificate, and has not sent anything since the handshake. */
   #awaitsVerdict = false;
   #silence: NodeJS.Timeout | undefined;
@@ -63,7 +65,7 @@ export class TcpChannel implements ByteChannel {
   #received(chunk: Buffer): void {
     if (this.#isOpen) {
       this.#awaitsVerdict = false;
-      this.events.received(chunk);
+      this.#pass(chunk);
       return;
     }
     clearTimeout(this.#silence);
@@ -88,6 +90,7 @@ export class TcpChannel implements ByteChannel {
 
   #open(greeting: Buffer, isEncrypted: boolean): void {
     this.#isOpen = true;
+    if (this.route.isBulk) this.#pass = givingWay(this.#socket, this.#pass);
     this.events.opened(isEncrypted);
     this.events.received(greeting);
   }

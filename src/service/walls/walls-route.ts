@@ -35,12 +35,18 @@ const invalidDraft: HttpRefusal = {
 /** Lists and changes the walls, for a person who may. A new wall shows the cluster under whose path it is created. */
 export async function serveWalls(deps: RouteDeps, call: HttpCall, person: Person): Promise<void> {
   const { request, response, target } = call;
+  const own = await deps.gate.clustersOf(call, deps.clusters, 'manageWalls');
+  // The walls of a cluster that is gone are left to those who manage all.
+  const isOwn = (wall: StoredWall) => own.length === deps.clusters.length || own.some(({ id }) => id === wall.cluster);
   if (request.method === 'GET' && target.pathname === '/walls') {
-    const list = deps.walls.list().map((wall) => listed(deps, wall));
+    const list = deps.walls
+      .list()
+      .filter(isOwn)
+      .map((wall) => listed(deps, wall));
     sendJson(response, list);
     return;
   }
-  const changed = await change(deps, call, person);
+  const changed = await change(deps, call, person, isOwn);
   if (!changed.ok) {
     refuse(response, changed.error);
     return;
@@ -52,7 +58,12 @@ export async function serveWalls(deps: RouteDeps, call: HttpCall, person: Person
   else refuse(response, notSaved);
 }
 
-async function change({ walls, sockets }: RouteDeps, call: HttpCall, person: Person): Promise<Change> {
+async function change(
+  { walls, sockets }: RouteDeps,
+  call: HttpCall,
+  person: Person,
+  isOwn: (wall: StoredWall) => boolean,
+): Promise<Change> {
   const { request, target, cluster } = call;
   const [, id, part = ''] = /^\/walls\/([^/]*)(.*)$/.exec(target.pathname) ?? [];
   const draft = await readDraft(request);
@@ -63,7 +74,7 @@ async function change({ walls, sockets }: RouteDeps, call: HttpCall, person: Per
     return wall === null ? err(tooMany) : ok({ kind: 'wallCreate', wall, code: walls.issueCode(wall) });
   }
   const wall = walls.find(id);
-  if (wall === undefined) return err(noSuchWall);
+  if (wall === undefined || !isOwn(wall)) return err(noSuchWall);
   const asked = `${request.method ?? ''}${part}`;
   // Also a second time, because the first may not have been saved, or its response was lost.
   if (asked === 'DELETE') {

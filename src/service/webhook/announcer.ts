@@ -14,6 +14,7 @@ import { messageOf, type WebhookMessage } from './message';
 import { News } from './news';
 import { isSameKind, OpenFindings } from './open-findings';
 import { clusterUnreachable, type Reports } from './reports';
+import { sharedKey } from './shared-key';
 import { toldById, toldOf } from './told';
 import { untoldOf, type Addition } from './untold';
 import { Urgency } from './urgency';
@@ -65,7 +66,7 @@ export class Announcer {
     const starts = due
       .filter((incident) => incident.findings[0].phase === 'open' && !this.#isCovered(incident, incidents))
       .map((incident) => this.#startIncident(incident, cluster, outlook));
-    const additions = this.#additions(due, outlook).map((addition) => this.#startAddition(addition, cluster, now));
+    const additions = this.#additions(due, outlook).map((addition) => this.#startAddition(addition, cluster, outlook));
     return [...ends, ...starts, ...additions];
   }
 
@@ -76,14 +77,14 @@ export class Announcer {
     const id = clusterUnreachable;
     const report = this.reports.noSession(since, failure);
     const parts = { cause: id, findings: [], servers: [], streams: [] };
-    return [this.#start({ id, at: now, report, told: [toldById(id)], isAddition: false, ...parts })];
+    return [this.#start({ id, at: now, report, told: [toldById(id)], isAddition: false, ...parts }, null)];
   }
 
   /** Returns the ends that have come. */
   #follow(outlook: Outlook): readonly WebhookMessage[] {
     const courses = this.announced.map((one) => this.#follower.follow(one, outlook));
     if (courses.some((course, index) => course !== this.announced[index]))
-      this.announced = courses.filter((course) => 'key' in course);
+      this.announced = courses.filter((course) => 'report' in course);
     return courses.filter((course) => 'status' in course);
   }
 
@@ -108,17 +109,17 @@ export class Announcer {
     return this.#news.due(untold, this.announced, now);
   }
 
-  #startIncident(incident: Incident, cluster: ClusterRow, { open, now }: Outlook): WebhookMessage {
+  #startIncident(incident: Incident, cluster: ClusterRow, { open, model, now }: Outlook): WebhookMessage {
     const told = incident.findings
       .filter(({ phase }) => phase === 'open')
       .map((finding) => toldOf(finding, open.subjectsOf(finding).keys()));
     const report = this.reports.incident(incident, cluster);
-    return this.#start({ id: incident.id, at: now, report, told, isAddition: false, ...partsOf(incident) });
+    return this.#start({ id: incident.id, at: now, report, told, isAddition: false, ...partsOf(incident) }, model);
   }
 
-  #startAddition(addition: Addition, cluster: ClusterRow, now: LocalMs): WebhookMessage {
+  #startAddition(addition: Addition, cluster: ClusterRow, { model, now }: Outlook): WebhookMessage {
     const [first] = addition;
-    return this.#start({
+    const one = {
       id: first.finding.id,
       at: now,
       report: this.reports.addition(addition, cluster, now),
@@ -127,14 +128,19 @@ export class Announcer {
       cause: first.finding.id,
       findings: addition.map(({ finding }) => finding.id),
       ...placesOf([...first.subjects.values()].slice(0, first.finding.subjects.length)),
-    });
+    };
+    return this.#start(one, model);
   }
 
-  #start(one: Omit<Announcement, 'key' | 'unseenSince'>): WebhookMessage {
-    const { id, at, report } = one;
+  #start(one: Omit<Announcement, 'key' | 'unseenSince'>, model: ClusterModel | null): WebhookMessage {
+    const { id, at } = one;
+    const shared = model && sharedKey(one, model);
+    // Of two open alerts with one key, the end of either would end both.
+    const isFree = shared && this.announced.every(({ report }) => report.key !== shared);
+    const report = isFree ? { key: shared, ...one.report } : one.report;
     const identity = [report.cluster, id, report.start, at, ...(report.context === undefined ? [] : [report.context])];
     const key = digest(JSON.stringify(identity)).slice(0, 16);
-    this.announced = [...this.announced, { ...one, key, unseenSince: null }];
+    this.announced = [...this.announced, { ...one, report, key, unseenSince: null }];
     return messageOf(key, 'firing', report);
   }
 }

@@ -23,9 +23,10 @@ export function formatMessage(format: WebhookFormat, message: WebhookMessage, no
   }
 }
 
-/** The labels identify an alert, so they are the same in both messages. */
+/** The labels identify an alert, so they are the same in both messages, and in those of another instance. */
 function alertOf(message: WebhookMessage, now: LocalMs): object {
-  const { status, name, severity, cluster, context, incident } = message;
+  const { status, name, severity, cluster, context } = message;
+  const incident = message.key ?? message.incident;
   const word =
     status === 'test' ? 'info' : severity === 'P1' || lostServerCodes.includes(name) ? 'critical' : 'warning';
   const summary = status === 'expired' ? `${expiredNote}: ${message.title}` : message.title;

@@ -4,6 +4,8 @@ const texts = { name: v.string(), severity: v.string(), title: v.string(), evide
 
 /** An incident in English. Times are ISO 8601, in UTC. */
 export const reportSchema = v.object({
+  /** The same in every instance that watches the cluster. Missing if there is nothing to derive it from. */
+  key: v.optional(v.string()),
   ...texts,
   risk: v.string(),
   steps: v.array(v.string()),

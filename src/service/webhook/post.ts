@@ -1,8 +1,8 @@
-import { request as httpRequest, type IncomingHttpHeaders } from 'node:http';
-import { request as httpsRequest } from 'node:https';
+import type { IncomingHttpHeaders } from 'node:http';
 import type { Clock } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 import type { DeliveryFailure } from '../../domain/session/installation/webhook-status';
+import { outboundRequest } from '../http/outbound';
 import { errorCode } from '../state/files';
 
 /** Until the status of the response (ms). */
@@ -13,15 +13,16 @@ const maxRetryAfter: DurationMs = 900_000;
 /** `retryAfter`: the pause that the receiver asks for. */
 export type FailedPost = DeliveryFailure & { readonly retryAfter?: DurationMs };
 
-/** Both parts are secrets. */
+/** All parts are secrets. */
 export interface Endpoint {
   readonly url: URL;
   readonly authorization: string | null;
+  readonly proxy?: URL;
 }
 
 /** Sends one request, and follows no redirect. Resolves with `null` for a 2xx response. */
 export function post(
-  { url, authorization }: Endpoint,
+  { url, authorization, proxy }: Endpoint,
   { id, body }: { readonly id: string; readonly body: string },
   clock: Clock,
 ): Promise<FailedPost | null> {
@@ -32,16 +33,13 @@ export function post(
     ...(authorization !== null && { Authorization: authorization }),
   };
   return new Promise((resolve) => {
-    const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, {
-      method: 'POST',
-      headers,
-      agent: false,
-    });
+    const finished = new AbortController();
+    const request = outboundRequest(url, proxy ?? null, { method: 'POST', headers, signal: finished.signal });
     const cancel = clock.after(responseTimeout, () => finish({ kind: 'timeout' }));
     function finish(failure: FailedPost | null): void {
       cancel();
       resolve(failure);
-      request.destroy();
+      finished.abort();
     }
     request.on('response', (response) => {
       const { statusCode: status = 0 } = response;

@@ -17,7 +17,9 @@ export type RecentEnd = v.InferOutput<typeof recentEndSchema>;
 
 export function repeatsOf(announced: readonly Announcement[], ends: readonly RecentEnd[]): readonly WebhookMessage[] {
   const open = announced.map(({ key, report }) => messageOf(key, 'firing', report));
-  return [...open, ...ends.map(({ message }) => message)];
+  // The same trouble may have returned, and the old end would end its alert.
+  const isOver = ({ key }: WebhookMessage) => key === undefined || open.every((one) => one.key !== key);
+  return [...open, ...ends.map(({ message }) => message).filter(isOver)];
 }
 
 /** The ends that are still to be repeated after this message was sent. */

@@ -3,6 +3,7 @@ import { webhookLevels, type WebhookLevel } from '../../domain/session/installat
 import { err, ok, type Result } from '../../lib/result';
 import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
+import { httpUrl, proxyFor } from '../http/outbound';
 import { readSecret } from '../read-secret';
 import { webhookFormats, type WebhookFormat } from './formats';
 import type { Endpoint } from './post';
@@ -60,7 +61,9 @@ function readEndpoint(flags: ServiceFlags, env: NodeJS.ProcessEnv): Result<Endpo
       problem: "The webhook's authorization is invalid.",
       next: 'Give the value of the Authorization header on one line, such as "Bearer TOKEN".',
     });
-  return ok({ url, authorization: authorization.value });
+  const proxy = proxyFor(url, env);
+  if (!proxy.ok) return proxy;
+  return ok({ url, authorization: authorization.value, ...(proxy.value && { proxy: proxy.value }) });
 }
 
 function readLink(text: string | undefined): Result<string | null, StartFailure> {
@@ -71,17 +74,6 @@ function readLink(text: string | undefined): Result<string | null, StartFailure>
     problem: '--webhook-link must be an http:// or https:// address without a user, a query or a code.',
     next: 'Give the address under which people open the console, such as http://localhost:4280.',
   });
-}
-
-function httpUrl(text: string): URL | null {
-  try {
-    const url = new URL(text);
-    // Node decodes these for each request, and throws if it cannot.
-    decodeURIComponent(`${url.username}:${url.password}`);
-    return /^https?:$/.test(url.protocol) && !/\s/.test(text) ? url : null;
-  } catch {
-    return null;
-  }
 }
 
 function isHeaderValue(text: string): boolean {

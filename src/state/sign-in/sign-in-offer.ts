@@ -17,9 +17,11 @@ export interface SignInOffer {
   readonly cause: DenialCause | null;
   /** The person without a role. */
   readonly name: string;
+  /** The other clusters, in which they have one. */
+  readonly clusters: readonly (readonly [id: string, label: string])[];
 }
 
-const signInOffer = createStore<SignInOffer>(() => ({ methods: [], cause: null, name: '' }));
+const signInOffer = createStore<SignInOffer>(() => ({ methods: [], cause: null, name: '', clusters: [] }));
 
 export function useSignInOffer(): SignInOffer {
   return useStore(signInOffer);
@@ -35,6 +37,7 @@ export function noteSignInOffer(reply: Response): void {
     methods: listed === undefined ? methods : signInMethods.filter((method) => listed.includes(method)),
     cause,
     name: decodeURIComponent(reply.headers.get(signInHeaders.name) ?? ''),
+    clusters: [...new URLSearchParams(reply.headers.get(signInHeaders.clusters) ?? '')],
   }));
 }
 

@@ -3,7 +3,7 @@ import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import { localMs } from '../../domain/base/time';
 import { isIntended, isProblem, type TriageRequest } from '../../domain/cluster/diagnosis/incident';
 import { DiagnosisModule } from '../../engine/modules/diagnosis/module';
-import { metricsOf, renderMetrics } from '../../service/metrics';
+import { metricsOf, renderMetrics } from '../../service/metrics/metrics';
 import { Announcer } from '../../service/webhook/announcer';
 import { Reports } from '../../service/webhook/reports';
 import { served } from '../levels/served';

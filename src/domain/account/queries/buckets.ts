@@ -18,6 +18,8 @@ export interface KeyRow {
 
 export interface KeyEntry extends KeyRow {
   readonly value: Uint8Array;
+  /** `value` is empty, because later revisions have filled the response. */
+  readonly isOmitted?: true;
 }
 
 /** A key becomes part of a protocol line. Servers close the connection if that exceeds 4 KiB. */

@@ -20,7 +20,7 @@ export interface PriorityGroupPin {
   readonly pin: string | null;
 }
 
-/** Messages per fetch. Each can be as large as the server allows. */
+/** Messages per fetch. */
 export const maxFetchBatch = 100;
 /** Users do not wait longer than this at a screen. */
 export const maxFetchWaitSeconds = 30;
@@ -70,6 +70,8 @@ export type FetchEnd =
   | 'empty'
   /** The wait timed out. */
   | 'expired'
+  /** The next message would have made the batch too large. */
+  | 'byteLimit'
   | 'consumerDeleted'
   /** The consumer's leader changed or was lost: fetch again. */
   | 'leaderChanged'

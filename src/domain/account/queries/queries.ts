@@ -2,6 +2,7 @@ import type { AuditRefusal } from '../../actions/audit/entry';
 import type { UnknownField } from '../../config/schema/read';
 import type { StreamConfig } from '../../config/stream/fields';
 import type { StoredData } from '../../config/stream/stored-data';
+import type { OverBudget } from './content-budget';
 import type { SubjectRefusal } from './publish-subject';
 
 /** A stream's current configuration, as reported by its leader. */
@@ -38,6 +39,7 @@ export type AccountQueryFailure =
   | { readonly kind: 'sharedSubjects' }
   /** Exceeds the message size limit of the server or of Conclave. */
   | { readonly kind: 'tooLarge'; readonly limitBytes: number }
+  | OverBudget
   /** The server's error, verbatim. */
   | { readonly kind: 'refused'; readonly code: number | null; readonly description: string }
   | { readonly kind: 'unreadable' }

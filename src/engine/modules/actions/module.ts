@@ -112,10 +112,20 @@ export class ActionsModule implements EngineModule {
       account: () => identity().account,
       dial: ({ urls, credentials, inboxPrefix }, signal) =>
         engine.connectTransport(
-          { urls: urls.length === 0 ? request.urls : urls, credentials, inboxPrefix },
+          { urls: urls.length === 0 ? request.urls : urls, credentials, inboxPrefix, isBulk: true },
           clock,
           signal,
         ),
+      contents: engine.contentBudget && {
+        budget: engine.contentBudget,
+        // No poll would notice that its server is frozen.
+        dial: () =>
+          engine.connectTransport(
+            { ...request, isBulk: true, pingIntervalMs: 2000 },
+            clock,
+            new AbortController().signal,
+          ),
+      },
       attach: (account, own) => collector.attachAccount(account, own),
       audit: {
         // An observer may publish nothing.

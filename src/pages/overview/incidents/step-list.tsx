@@ -11,7 +11,7 @@ import { paths } from '../../../text/paths';
 import { CodeBlock } from '../../../ui/code-block';
 import { useTranslation } from '../../../ui/translate';
 import { commandMessageKey, targetText } from '../../../widgets/command-text';
-import { HostChoice, useHostKind } from '../../../widgets/findings/guides/host-choice';
+import { HostChoice, useHostKind, useServerNamePrefix } from '../../../widgets/findings/guides/host-choice';
 import { Name } from '../../../widgets/name';
 import { RebuildButton } from './rebuild-button';
 import { Section } from './section';
@@ -45,10 +45,15 @@ export function StepList({ steps }: { readonly steps: readonly GuideStep[] }) {
 
 function Aids({ aids, host }: { readonly aids: readonly StepAid[]; readonly host: HostKind }) {
   const { t } = useTranslation();
+  const prefix = useServerNamePrefix();
   // With systemd, the command is the same on every host.
   const commands = new Set(
     aids.flatMap((aid) =>
-      aid.kind === 'host' ? (hostCommand(host, aid.task, aid.server) ?? []) : aid.kind === 'shell' ? aid.text : [],
+      aid.kind === 'host'
+        ? (hostCommand(host, aid.task, aid.server, prefix) ?? [])
+        : aid.kind === 'shell'
+          ? aid.text
+          : [],
     ),
   );
   const isNamed = aids.filter(({ kind }) => kind === 'repair' || kind === 'rebuild').length > 1;

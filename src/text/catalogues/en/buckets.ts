@@ -15,6 +15,7 @@ export default {
     ended: 'no longer updating',
     again: 'Watch again',
     cut: 'Only the first {{max}} keys are listed. Use a narrower pattern to see the others.',
+    valueOmitted: 'The history is too large to include this value. It is message {{sequence}} of the bucket’s stream.',
     showDeleted: 'Show deleted keys',
     none: 'No keys',
     unknown: 'The keys have not been loaded',

@@ -28,6 +28,8 @@ export default {
     unreadable: 'The response could not be parsed.',
     aborted: 'The request was cancelled.',
     lost: 'The background worker could not handle the request.',
+    cutOff: 'The background worker stopped before the operation finished.',
+    cutOff_service: 'The Conclave service restarted or was out of reach before the operation finished.',
     lost_service: 'The Conclave service could not handle the request.',
   },
   notSent: {
@@ -215,6 +217,8 @@ export default {
       expired_zero: 'No messages arrived before the wait ended.',
       expired_one: 'Received {{count}} message before the wait ended.',
       expired_other: 'Received {{count}} messages before the wait ended.',
+      byteLimit_one: 'Received {{count}} message, which fills one fetch. Fetch again for more.',
+      byteLimit_other: 'Received {{count}} messages, which fill one fetch. Fetch again for more.',
       consumerDeleted: 'The consumer was deleted during the fetch.',
       leaderChanged: 'The consumer’s leader changed. Fetch again.',
       ackPendingFull:

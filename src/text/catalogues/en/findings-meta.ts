@@ -15,7 +15,7 @@ export default {
     steps:
       'Find out whether the missing servers are stopped or only cut off.\nStart them with their own names and data. Only this loses nothing.\nLast resort, if they are permanently lost: make sure that they cannot start again, and copy the store directory of each remaining server. The next steps give up whatever only the lost servers had.\nStart only as many as the quorum needs ({{short}}), with their old names and empty disks. Start the others once there is a meta leader and the new replicas are in sync: empty servers could outvote those with data.\nUpgrade the remaining servers to 2.15. This version has no rescue, and does not count the vote of an empty server.\nIf the one remaining server has been restarted, connect a new server to it, with JetStream switched off. Without any route, it holds no election.\nAfter ten minutes without a leader, rescue the meta group. You then have five minutes to remove the lost servers.',
     avoid:
-      'Do not wipe a disk, and do not restart the servers that are up unless a step says so. Do not add JetStream servers with new names yet: they have no vote.',
+      'Do not wipe a disk, and do not restart the servers that are up unless a step says so. Do not add JetStream servers with new names yet: they have no vote. With the NATS Helm chart, a pod that starts without quorum is restarted every 15 minutes by its startup probe.',
   },
   metaOneShort: {
     title: 'The meta group has no fault tolerance left',

@@ -74,6 +74,8 @@ export default {
     systemd: 'systemd',
     docker: 'Docker',
     kubernetes: 'Kubernetes',
+    prefix: 'The Helm chart’s serverNamePrefix, if pods and servers have different names',
+    prefixName: 'Server name prefix',
     process: 'Plain process',
   },
   command: 'Command',

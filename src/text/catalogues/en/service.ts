@@ -39,6 +39,22 @@ export default {
       title: 'The proxy did not name one person',
       body: 'Its identity header is repeated or holds no valid name. The proxy must replace that header, not add to it.',
     },
+    noRoleHere: {
+      title: 'You have no role in this cluster',
+      body: 'You are signed in as {{name}}, and can open these:',
+    },
+    providerDown: {
+      title: 'The service cannot use the identity provider',
+      body: 'Its log says why. The other ways to sign in still work. If you were signed in, this page continues when the provider is back.',
+    },
+    providerRefused: {
+      title: 'Single sign-on did not succeed',
+      body: 'It was cancelled, took too long or was refused. Try again. If it keeps failing, the service’s log says why.',
+    },
+    providerEnded: {
+      title: 'The identity provider has ended your sign-in',
+      body: 'Your session there has expired, or your access was withdrawn.',
+    },
     proxyEnded: {
       title: 'The proxy no longer lets this browser through',
       body: 'Your sign-in with the proxy in front of the service has probably expired.',
@@ -97,4 +113,7 @@ export default {
     noResponse: 'Still signed in: the service did not respond. Try again when it is running.',
     byProxy: 'You are signed in through a proxy. Sign out there.',
   },
+  withProvider: 'Continue with single sign-on',
+  withoutProvider: 'Or sign in without it:',
+  asSomeoneElse: 'Sign in as someone else',
 } as const;

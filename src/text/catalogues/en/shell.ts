@@ -176,4 +176,11 @@ export default {
     action: 'Open {{actual}}',
   },
   waiting: 'Waiting for the cluster…',
+  overBudget: {
+    account:
+      'This would exceed the {{limit}} that the service allows this account for messages, keys and objects. Wait for other transfers to end, close other key lists, or use a narrower pattern.',
+    service:
+      'The {{limit}} that the service allows all accounts for messages, keys and objects are in use. Try again shortly.',
+  },
+  notRespondingUnnamed: 'Not all servers responded to the last poll',
 } as const;

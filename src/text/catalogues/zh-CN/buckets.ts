@@ -14,6 +14,7 @@ export default {
     ended: '已停止更新',
     again: '重新监视',
     cut: '仅列出前 {{max}} 个键。请使用更精确的模式查看其余的键。',
+    valueOmitted: '历史记录过大，未包含此值。它是该存储桶对应流中的消息 {{sequence}}。',
     showDeleted: '显示已删除的键',
     none: '没有键',
     unknown: '尚未加载键',

@@ -25,6 +25,8 @@ export default {
     unreadable: '无法解析响应。',
     aborted: '请求已取消。',
     lost: '后台工作线程未能处理该请求。',
+    cutOff: '后台工作线程在操作完成前已停止。',
+    cutOff_service: 'Conclave 服务在操作完成前已重启或无法访问。',
     lost_service: 'Conclave 服务未能处理该请求。',
   },
   notSent: {
@@ -199,6 +201,7 @@ export default {
       empty_other: '已收到 {{count}} 条消息，当前没有更多消息。',
       expired_zero: '等待结束前未收到消息。',
       expired_other: '等待结束前收到 {{count}} 条消息。',
+      byteLimit_other: '已收到 {{count}} 条消息，达到单次拉取的字节上限。再次拉取可获得更多。',
       consumerDeleted: '消费者在拉取期间被删除。',
       leaderChanged: '消费者的领导者已变更，请重新拉取。',
       ackPendingFull: '消费者的待确认消息数已达上限（max_ack_pending）。请先确认部分消息。',

@@ -62,6 +62,8 @@ export default {
     systemd: 'systemd',
     docker: 'Docker',
     kubernetes: 'Kubernetes',
+    prefix: 'Helm chart 的 serverNamePrefix（Pod 与服务器名称不同时填写）',
+    prefixName: '服务器名称前缀',
     process: '普通进程',
   },
   command: '命令',

@@ -38,6 +38,22 @@ export default {
       title: '代理未指明唯一的身份',
       body: '身份请求头重复，或不含有效的名称。代理必须替换该请求头，而不是追加。',
     },
+    noRoleHere: {
+      title: '你在此集群中没有角色',
+      body: '你已以 {{name}} 的身份登录，可以打开以下集群：',
+    },
+    providerDown: {
+      title: '服务无法使用身份提供方',
+      body: '原因见服务日志。其他登录方式仍然可用。如果你之前已登录，身份提供方恢复后此页面会自动继续。',
+    },
+    providerRefused: {
+      title: '单点登录未成功',
+      body: '登录已取消、超时或被拒绝。请重试。如果持续失败，原因见服务日志。',
+    },
+    providerEnded: {
+      title: '身份提供方已结束你的登录',
+      body: '你在身份提供方的会话已过期，或访问权限已被撤销。',
+    },
     proxyEnded: {
       title: '代理不再放行此浏览器',
       body: '你在服务前端代理上的登录可能已过期。',
@@ -95,4 +111,7 @@ export default {
     noResponse: '仍处于登录状态：服务无响应。请在服务运行后重试。',
     byProxy: '你是通过代理登录的，请在代理处退出登录。',
   },
+  withProvider: '使用单点登录继续',
+  withoutProvider: '或使用其他方式登录：',
+  asSomeoneElse: '以其他身份登录',
 } as const;

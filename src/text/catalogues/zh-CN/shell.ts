@@ -167,4 +167,10 @@ export default {
     action: '打开 {{actual}}',
   },
   waiting: '正在等待集群响应…',
+  overBudget: {
+    account:
+      '此操作会超出服务为该账户的消息、键和对象预留的 {{limit}}。请等待其他传输结束、关闭其他键列表，或使用更精确的模式。',
+    service: '服务为所有账户的消息、键和对象预留的 {{limit}} 已被占满。请稍后重试。',
+  },
+  notRespondingUnnamed: '并非所有服务器都响应了最近一次轮询',
 } as const;

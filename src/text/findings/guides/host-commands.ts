@@ -58,7 +58,9 @@ const commands: Readonly<Record<HostKind, Readonly<Record<HostTask, (name: strin
 /**
  * `null` if no single command does it. A server chooses its own name, so one that no container could have is replaced
  * by a placeholder: `--all` or `-lapp=nats` would select other pods, however it is quoted.
+ * @param prefix the chart's `serverNamePrefix`, which the pod's name lacks
  */
-export function hostCommand(host: HostKind, task: HostTask, server: ServerName): string | null {
-  return commands[host][task](/^[A-Za-z0-9][\w.-]*$/.test(server) ? server : shellArgument('<name>'));
+export function hostCommand(host: HostKind, task: HostTask, server: ServerName, prefix = ''): string | null {
+  const name = host === 'kubernetes' && server.startsWith(prefix) ? server.slice(prefix.length) : server;
+  return commands[host][task](/^[A-Za-z0-9][\w.-]*$/.test(name) ? name : shellArgument('<name>'));
 }

@@ -1,10 +1,10 @@
-import type { LocalMs } from '../domain/base/time';
-import { isIntended, isProblem, leadFinding, type Incident } from '../domain/cluster/diagnosis/incident';
-import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import type { StreamHealth } from '../domain/cluster/model/health';
-import { isInLameDuck, isResponding } from '../domain/cluster/model/presence';
-import type { Situation } from './webhook/announcer';
-import type { Webhook } from './webhook/webhook';
+import type { LocalMs } from '../../domain/base/time';
+import { isIntended, isProblem, leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
+import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
+import type { StreamHealth } from '../../domain/cluster/model/health';
+import { isInLameDuck, isResponding } from '../../domain/cluster/model/presence';
+import type { Situation } from '../webhook/announcer';
+import type { Webhook } from '../webhook/webhook';
 
 export const metricsType = 'text/plain; version=0.0.4; charset=utf-8';
 
@@ -12,7 +12,7 @@ export const metricsType = 'text/plain; version=0.0.4; charset=utf-8';
 export const maxNamed = 500;
 
 export interface ClusterMetrics {
-  /** Labels every sample. `null`: the service has no other cluster. */
+  /** MetricLabels every sample. `null`: the service has no other cluster. */
   readonly context: string | null;
   readonly metrics: readonly Metric[];
 }
@@ -22,11 +22,13 @@ export interface MetricsInput {
   readonly webhook: Pick<Webhook, 'status' | 'attempts'> | null;
   readonly isStateFailing?: boolean;
   readonly now: LocalMs;
+  /** Those of each stream and consumer, if they are wanted. */
+  readonly ofAssets?: (model: ClusterModel) => readonly Metric[];
 }
 
-type Labels = Readonly<Record<string, string>>;
+export type MetricLabels = Readonly<Record<string, string>>;
 /** `null` is unknown, and is left out. */
-type Sample = readonly [labels: Labels, value: number | boolean | null];
+type Sample = readonly [labels: MetricLabels, value: number | boolean | null];
 
 export interface Metric {
   readonly suffix: string;
@@ -45,7 +47,7 @@ export const streamStates: Readonly<Record<StreamHealth, string>> = {
   unknown: 'unknown',
 };
 
-/** In the Prometheus text format. No label has the name of a stream, a consumer or an account. */
+/** In the Prometheus text format. */
 export function renderMetrics(clusters: readonly ClusterMetrics[]): string {
   // The format allows each metric once, with all its samples together.
   const merged = new Map<string, Metric>();
@@ -59,7 +61,7 @@ export function renderMetrics(clusters: readonly ClusterMetrics[]): string {
   return [...merged.values()].map(metricText).join('');
 }
 
-export function metricsOf({ view, webhook, isStateFailing, now }: MetricsInput): readonly Metric[] {
+export function metricsOf({ view, webhook, isStateFailing, now, ofAssets }: MetricsInput): readonly Metric[] {
   const model = view?.model;
   const isLive = model?.link === 'live' && (model.rounds.get('liveness')?.answered.length ?? 0) > 0;
   const seen = [...(model?.servers.values() ?? [])].flatMap(({ lastSeen }) => lastSeen ?? []);
@@ -80,6 +82,7 @@ export function metricsOf({ view, webhook, isStateFailing, now }: MetricsInput):
     // Without a connection, these would be the last known values, which Prometheus would record as current.
     ...(isLive ? clusterMetrics(model) : []),
     ...(isLive && view?.incidents ? incidentMetrics([...view.incidents.values()]) : []),
+    ...(isLive && ofAssets ? ofAssets(model) : []),
     ...(webhook ? webhookMetrics(webhook) : []),
   ];
 }
@@ -169,8 +172,8 @@ function countEach(label: string, kinds: readonly string[], values: readonly str
   return kinds.map((kind) => [{ [label]: kind }, values.filter((value) => value === kind).length]);
 }
 
-function countAlike(rows: readonly Labels[]): readonly Sample[] {
-  const counts = new Map<string, readonly [Labels, number]>();
+function countAlike(rows: readonly MetricLabels[]): readonly Sample[] {
+  const counts = new Map<string, readonly [MetricLabels, number]>();
   for (const labels of rows) counts.set(labelText(labels), [labels, (counts.get(labelText(labels))?.[1] ?? 0) + 1]);
   return [...counts.values()];
 }
@@ -188,7 +191,7 @@ function metricText({ suffix, help, samples }: Metric): string {
   return lines.length === 0 ? '' : `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${lines.join('')}`;
 }
 
-function labelText(labels: Labels): string {
+function labelText(labels: MetricLabels): string {
   const pairs = Object.entries(labels).map(
     ([name, value]) => `${name}="${value.replaceAll(/[\\"]/g, '\\$&').replaceAll('\n', '\\n')}"`,
   );

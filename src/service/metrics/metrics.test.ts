@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { advanceIncidents } from '../domain/cluster/diagnosis/incident-board';
-import { clusterRow } from '../engine/session/cluster-row';
-import { aCluster, at } from '../testing/builders';
-import { Watch } from '../testing/rule-table';
+import { advanceIncidents } from '../../domain/cluster/diagnosis/incident-board';
+import { clusterRow } from '../../engine/session/cluster-row';
+import { aCluster, at } from '../../testing/builders';
+import { Watch } from '../../testing/rule-table';
 import { metricsOf, renderMetrics } from './metrics';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('ORDERS', ['n1', 'n2', 'n3']);

@@ -1,0 +1,86 @@
+import type { ContentLease } from '../../domain/account/queries/content-budget';
+import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { err, ok } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
+import type { PipelineDeps } from '../deps';
+import type { Queried } from './api-request';
+import { batchBytes } from './scan-forward';
+
+/** A body is held about this often on its way: as received, decoded, encoded and compressed. */
+const copies = 4;
+/** Reads take milliseconds, so one that finds no room waits for its turn (ms). */
+const turn = { within: 3000, lookEvery: 50 } as const;
+const unlimited: ContentLease = { grow: () => null, release: () => undefined };
+
+export type QueryHandler<Args, Value> = (
+  deps: PipelineDeps,
+  args: Args,
+  signal: AbortSignal,
+  page: QueryingPage,
+) => Queried<Value>;
+
+type ContentSource = { readonly stream: StreamKey } | { readonly consumer: ConsumerKey };
+
+/** The memory for so many bytes on their way. Capped, so that the largest message that servers take fits a budget. */
+export function memoryFor(bytes: number): number {
+  return copies * Math.min(bytes, 2 * batchBytes);
+}
+
+export function leaseFor({ contents }: PipelineDeps, { service }: QueryingPage, source: ContentSource): ContentLease {
+  if (contents === undefined || service === null) return unlimited;
+  return contents.budget.lease({
+    account: accountOf(source),
+    isTenant: service.tenant !== undefined,
+    person: service.person,
+  });
+}
+
+export async function overContentLink(deps: PipelineDeps, source: ContentSource): Queried<PipelineDeps> {
+  const senders = await deps.senders.forContents(accountOf(source));
+  return senders === null ? err({ kind: 'notLive' }) : ok({ ...deps, senders });
+}
+
+/** For a query that reads one batch at a time, or so many bytes. Any read can meet a message of the largest size. */
+export function readsContents<Args extends ContentSource, Value>(
+  handler: QueryHandler<Args, Value>,
+  bytes = batchBytes,
+): QueryHandler<Args, Value> {
+  return budgeted(handler, (_, maxPayload) => Math.max(bytes, maxPayload), turn.within);
+}
+
+/** A write does not wait for its turn, because its bytes are in memory already. */
+export function writesContents<Args extends ContentSource, Value>(
+  handler: QueryHandler<Args, Value>,
+  bytesOf: (args: Args) => number,
+): QueryHandler<Args, Value> {
+  return budgeted(handler, bytesOf, 0);
+}
+
+function budgeted<Args extends ContentSource, Value>(
+  handler: QueryHandler<Args, Value>,
+  bytesOf: (args: Args, maxPayload: number) => number,
+  patience: DurationMs,
+): QueryHandler<Args, Value> {
+  return async (deps, args, signal, page) => {
+    if (deps.contents === undefined) return handler(deps, args, signal, page);
+    const bytes = memoryFor(bytesOf(args, deps.senders.reaching(accountOf(args)).link?.maxPayload ?? 0));
+    const lease = leaseFor(deps, page, args);
+    try {
+      let refusal = lease.grow(bytes);
+      for (let waited = 0; refusal !== null && waited < patience && !signal.aborted; waited += turn.lookEvery) {
+        await sleep(deps.clock, turn.lookEvery);
+        refusal = lease.grow(bytes);
+      }
+      const apart = refusal === null ? await overContentLink(deps, args) : err(refusal);
+      return apart.ok ? await handler(apart.value, args, signal, page) : apart;
+    } finally {
+      lease.release();
+    }
+  };
+}
+
+function accountOf(source: ContentSource): AccountId {
+  return streamPlace('stream' in source ? source.stream : consumerPlace(source.consumer).stream).account;
+}

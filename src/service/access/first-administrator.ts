@@ -1,0 +1,35 @@
+import { err, ok, type Result } from '../../lib/result';
+import type { StartFailure } from '../failure';
+import { readSecretFile } from '../read-secret';
+import type { Terminal } from '../terminal';
+import type { CredentialFile } from './credentials';
+import type { LineRoles } from './line-roles';
+import { repeatableHash } from './password-hash';
+import { checkPassword } from './password-prompt';
+import { watch } from './watched';
+
+export const firstAdministrator = 'admin';
+
+/** A file that holds nothing but a password, as a password file with one administrator. */
+export function watchAdminPassword(
+  path: string,
+  url: string,
+  terminal: Pick<Terminal, 'warn'>,
+): Result<CredentialFile, StartFailure> {
+  const read = (): ReturnType<CredentialFile> => {
+    const file = readSecretFile(path, 'admin-password-file');
+    if (!file.ok) return file;
+    const password = checkPassword(file.value);
+    if (!password.ok)
+      return err({
+        ...password.error,
+        next: 'The file of --admin-password-file holds only the password, on one line.',
+      });
+    const roles: LineRoles = new Map([[null, { role: 'administrator' }]]);
+    return ok(new Map([[firstAdministrator, { roles, hash: repeatableHash(password.value, url) }]]));
+  };
+  return watch(
+    { paths: [path], read, meanwhile: `Until it is corrected, "${firstAdministrator}" is not let in.` },
+    terminal,
+  );
+}

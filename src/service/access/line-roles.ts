@@ -1,0 +1,48 @@
+import { accountId, type AccountId } from '../../domain/base/ids';
+import { roles, type Role } from '../../domain/session/access/roles';
+import { err, ok, type Result } from '../../lib/result';
+import { isAccountName } from './holder';
+
+/** A role, in a whole cluster or in one account. */
+export interface LineRights {
+  readonly role: Role;
+  readonly account?: AccountId;
+}
+
+/** What a line gives, by the label of the cluster. `null`: in every other cluster. */
+export type LineRoles = ReadonlyMap<string | null, LineRights>;
+
+/** Reads words of the form `[LABEL=]ROLE[@ACCOUNT]`. A version that lacks either part finds no role, and refuses the file. */
+export function readLineRoles(field: string): Result<LineRoles, string> {
+  const given = new Map<string | null, LineRights>();
+  for (const word of field.trim().split(/\s+/)) {
+    const [, label, name, account] = /^(?:([^@=]+)=)?([^@]*)(?:@(.*))?$/.exec(word) ?? [];
+    const cluster = label?.normalize() ?? null;
+    const role = roles.find((one) => one === name);
+    if (role === undefined) return err('has no role (viewer, operator or administrator)');
+    if (account !== undefined && !isAccountName(account)) return err('has no valid account after its "@"');
+    if (given.has(cluster)) return err('has two roles for the same cluster');
+    given.set(cluster, account === undefined ? { role } : { role, account: accountId(account) });
+  }
+  const elsewhere = given.get(null);
+  // A label that is misspelt, or is changed later, must never give more.
+  if (elsewhere !== undefined && [...given.values()].some((own) => !includes(own, elsewhere)))
+    return err('gives less in one cluster than in all others, instead of naming those in which it gives more');
+  return ok(given);
+}
+
+export function lineRolesText(given: LineRoles): string {
+  const words = [...given].map(
+    ([cluster, { role, account }]) =>
+      `${cluster === null ? '' : `${cluster}=`}${role}${account === undefined ? '' : `@${account}`}`,
+  );
+  return words.join(' ');
+}
+
+export function rightsIn(given: LineRoles, cluster: string): LineRights | undefined {
+  return given.get(cluster.normalize()) ?? given.get(null);
+}
+
+function includes(more: LineRights, less: LineRights): boolean {
+  return roles.indexOf(more.role) >= roles.indexOf(less.role) && (more.account ?? less.account) === less.account;
+}

@@ -1,0 +1,26 @@
+import { expect, it, vi } from 'vitest';
+import { contentLimits } from '../../contract/limits';
+import { accountId } from '../../domain/base/ids';
+import { ContentLedger, newContentTotal } from './content-ledger';
+
+it('limits an account, then the tenants of all clusters, and keeps the rest for those who run them', () => {
+  const [total, warn] = [newContentTotal(), vi.fn()];
+  const [eu, us] = [new ContentLedger(total, { warn }), new ContentLedger(total, { warn })];
+  const holder = { account: accountId('A'), isTenant: true, person: 'ann' };
+  const [first, second, elsewhere, staff] = [
+    eu.lease(holder),
+    eu.lease(holder),
+    us.lease(holder),
+    eu.lease({ ...holder, isTenant: false }),
+  ];
+  expect(first.grow(contentLimits.account)).toBeNull();
+  expect(second.grow(1)).toMatchObject({ of: 'account' });
+  expect(elsewhere.grow(contentLimits.allTenants - contentLimits.account)).toBeNull();
+  expect(elsewhere.grow(1)).toMatchObject({ of: 'service' });
+  expect(staff.grow(contentLimits.service - contentLimits.allTenants)).toBeNull();
+  first.release();
+  expect(second.grow(1)).toBeNull();
+  for (const lease of [first, second, elsewhere, staff]) lease.release();
+  expect(total[0]).toBe(0);
+  expect(warn).toHaveBeenCalledOnce();
+});

@@ -1,0 +1,81 @@
+import { setImmediate, setTimeout } from 'node:timers/promises';
+import { contentLimits } from '../../contract/limits';
+import type {
+  BudgetHolder,
+  ContentBudget,
+  ContentLease,
+  OverBudget,
+} from '../../domain/account/queries/content-budget';
+import type { DurationMs } from '../../domain/base/time';
+import type { Terminal } from '../terminal';
+
+const longestRest: DurationMs = 50;
+
+/** The bytes that all clusters hold together, in memory that their threads share. */
+export type ContentTotal = Int32Array<SharedArrayBuffer>;
+
+export function newContentTotal(): ContentTotal {
+  return new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT));
+}
+
+/** Counts what the accounts of one cluster hold of the service's memory, and shares out its time. */
+export class ContentLedger implements ContentBudget {
+  readonly #held = new Map<string, number>();
+  #nextTurn = Promise.resolve();
+
+  constructor(
+    private readonly total: ContentTotal,
+    private readonly terminal: Pick<Terminal, 'warn'>,
+  ) {}
+
+  lease({ account, isTenant, person }: BudgetHolder): ContentLease {
+    const key = JSON.stringify([account, isTenant]);
+    let own = 0;
+    let lastRefusal: OverBudget | null = null;
+    return {
+      grow: (bytes, spare = 0) => {
+        lastRefusal = this.#refusalOf(key, isTenant, bytes + spare);
+        if (lastRefusal !== null) return lastRefusal;
+        this.#add(key, bytes);
+        own += bytes;
+        return null;
+      },
+      release: () => {
+        this.#add(key, -own);
+        // Only now, because a read may have waited for its turn.
+        if (lastRefusal !== null)
+          this.terminal.warn(`Refused a request beyond the ${lastRefusal.of}'s budget for contents.`, {
+            event: 'refusal',
+            person,
+            account,
+          });
+        [own, lastRefusal] = [0, null];
+      },
+    };
+  }
+
+  /** After each turn, bulk work rests for as long as that took. */
+  turn(): Promise<void> {
+    const own = this.#nextTurn;
+    this.#nextTurn = own.then(async () => {
+      const start = performance.now();
+      await setImmediate();
+      await setTimeout(Math.min(performance.now() - start, longestRest));
+    });
+    return own;
+  }
+
+  #refusalOf(key: string, isTenant: boolean, bytes: number): OverBudget | null {
+    if ((this.#held.get(key) ?? 0) + bytes > contentLimits.account)
+      return { kind: 'overBudget', of: 'account', limitBytes: contentLimits.account };
+    const limitBytes = isTenant ? contentLimits.allTenants : contentLimits.service;
+    return Atomics.load(this.total, 0) + bytes > limitBytes ? { kind: 'overBudget', of: 'service', limitBytes } : null;
+  }
+
+  #add(key: string, bytes: number): void {
+    const held = (this.#held.get(key) ?? 0) + bytes;
+    if (held === 0) this.#held.delete(key);
+    else this.#held.set(key, held);
+    Atomics.add(this.total, 0, bytes);
+  }
+}

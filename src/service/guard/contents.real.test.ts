@@ -1,0 +1,70 @@
+import { expect, it } from 'vitest';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import type { AccountQueryRequest } from '../../contract/contract';
+import type { KeyEntry } from '../../domain/account/queries/buckets';
+import type { FetchResult } from '../../domain/account/queries/consume';
+import { ActionsModule } from '../../engine/modules/actions/module';
+import { serveCluster, startByFlags } from '../../testing/monitored-cluster';
+import { valueOf } from '../../testing/nats-home';
+
+const stream = '\n$G\nKV_b';
+
+it('keeps large contents within their limits, and off the monitoring connection', { timeout: 120_000 }, async () => {
+  const { server, monitors } = await startByFlags((await ensureNatsServer({ line: newestLine })).path, 1);
+  const { holder, output } = await serveCluster({ server });
+  const actions = holder.session!.modules!.get(ActionsModule);
+  const { link } = actions.commandDeps().transport;
+  const manager = await link!.native!.jetstreamManager();
+  const bucket = await manager.jetstream().views.kv('b', { history: 10 });
+  for (let n = 0; n < 10; n += 1) await bucket.put('large', new Uint8Array(1e6));
+  await expect.poll(() => holder.view?.model.streams.size, { timeout: 30_000 }).toBe(1);
+  const commands = (await actions.commands())!;
+  const closing = new AbortController();
+  const page = { closed: closing.signal, service: { person: 'ann', openDownload: () => expect.unreachable() } };
+  const ask = (name: string, args: unknown) =>
+    commands.accountQuery({ name, args } as AccountQueryRequest, new AbortController().signal, page);
+
+  for (const [max_bytes, fetched] of [
+    [0, 4],
+    [2.5e6, 2],
+    [1000, 1],
+  ] as const) {
+    const { name } = await manager.consumers.add('KV_b', {
+      durable_name: `c${max_bytes}`,
+      ack_policy: 'explicit' as never,
+      max_bytes,
+    });
+    const result = valueOf(
+      await ask('fetchNext', { consumer: `${stream}\n${name}`, batch: 100, wait: 5000, group: null }),
+    );
+    expect([(result as FetchResult).deliveries.length, (result as FetchResult).end]).toEqual([fetched, 'byteLimit']);
+    expect(await manager.consumers.info('KV_b', name)).toMatchObject({ num_ack_pending: fetched, num_redelivered: 0 });
+  }
+  const history = valueOf(await ask('keyHistory', { stream, key: 'large' })) as KeyEntry[];
+  expect(history.map(({ value, isOmitted }) => isOmitted ?? value.length)).toEqual([
+    ...Array<number>(4).fill(1e6),
+    ...Array<boolean>(6).fill(true),
+  ]);
+  const main = await fetch(`http://${monitors[0]}/connz?cid=${link!.server.clientId}`);
+  expect(((await main.json()) as { connections: { out_bytes: number }[] }).connections[0]!.out_bytes).toBeLessThan(1e6);
+
+  const args = {
+    stream,
+    subject: '$KV.b.a',
+    body: 'x'.repeat(1e6),
+    headers: [],
+    id: null,
+    from: 1,
+    count: 9,
+    every: 60_000,
+  };
+  const start = () => ask('startJob', { kind: 'publishMany', args });
+  const jobs = [];
+  for (let n = 0; n < 10; n += 1) jobs.push(valueOf(await start()));
+  expect(await start()).toMatchObject({ error: { kind: 'overBudget', of: 'account' } });
+  expect(output()).toContain("Refused a request beyond the account's budget");
+  await ask('stopJob', jobs[0]);
+  await expect.poll(start, { timeout: 30_000 }).toMatchObject({ ok: true });
+  closing.abort();
+});

@@ -1,0 +1,21 @@
+import type { Cancel } from '../../domain/base/clock';
+import type { DurationMs } from '../../domain/base/time';
+import type { ClusterSession } from '../cluster-session';
+import type { Terminal } from '../terminal';
+import { ConnectionLog } from './connection-log';
+import { FindingLog } from './finding-log';
+
+const lookEvery: DurationMs = 1000;
+
+/** Logs a cluster's outages and incidents until it is cancelled. */
+export function logCluster(session: ClusterSession, terminal: Terminal): Cancel {
+  const { holder } = session;
+  const connection = new ConnectionLog(terminal, (problem) => session.explain(problem));
+  const incidents = new FindingLog(terminal);
+  const timer = setInterval(() => {
+    connection.observe(holder.status, holder.engine.clock.now());
+    const rows = holder.view?.rows('incidents');
+    if (rows) incidents.observe(rows);
+  }, lookEvery);
+  return () => clearInterval(timer);
+}

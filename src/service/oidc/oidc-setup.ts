@@ -1,0 +1,68 @@
+import { err, ok, type Result } from '../../lib/result';
+import { isLoopback } from '../access/addresses';
+import type { RolesFile } from '../access/roles-file';
+import type { ServiceFlags } from '../command-line';
+import type { StartFailure } from '../failure';
+import { httpUrl, proxyFor } from '../http/outbound';
+import { readSmallFile } from '../nats/small-file';
+import { pemCertificates, systemCas } from '../nats/system-cas';
+import { readSecret } from '../read-secret';
+
+export interface OidcSetup {
+  readonly issuer: URL;
+  readonly clientId: string;
+  /** These two read their files again, so that they can be rotated. `null`: a public client. */
+  readonly clientSecret: () => Result<string | null, StartFailure>;
+  readonly cas: () => Result<readonly string[], StartFailure>;
+  readonly proxyFor: (url: URL) => Result<URL | null, StartFailure>;
+  /** `null`: the usual ones, as far as the provider lists them. */
+  readonly scopes: readonly string[] | null;
+  readonly nameClaim: string;
+  readonly groupsClaim: string;
+  readonly roles: RolesFile;
+}
+
+/** Asks the provider nothing, so that the service starts while that is down. */
+export function readOidcSetup(
+  roles: RolesFile,
+  flags: ServiceFlags,
+  env: NodeJS.ProcessEnv,
+): Result<OidcSetup, StartFailure> {
+  const issuer = httpUrl(flags['oidc-issuer'] ?? '');
+  if (issuer === null || !isIssuer(issuer))
+    return err({
+      problem: '--oidc-issuer must be an https:// address without a user, a query or "/.well-known/".',
+      next: 'Give the "issuer" of the provider\'s /.well-known/openid-configuration, exactly as it stands there.',
+    });
+  const caFile = flags['oidc-ca'];
+  const ofSystem = ok(caFile === undefined ? systemCas(env) : []);
+  const setup: OidcSetup = {
+    issuer,
+    clientId: flags['oidc-client-id'] ?? '',
+    clientSecret: () => readSecret(flags, 'oidc-client-secret-file'),
+    cas: () => (caFile === undefined ? ofSystem : readCas(caFile)),
+    proxyFor: (url) => proxyFor(url, env),
+    scopes: flags['oidc-scopes']?.match(/[^\s,]+/g) ?? null,
+    nameClaim: flags['oidc-name-claim'] ?? 'email',
+    groupsClaim: flags['oidc-groups-claim'] ?? 'groups',
+    roles,
+  };
+  return [setup.clientSecret(), setup.cas(), setup.proxyFor(issuer)].find((one) => !one.ok) ?? ok(setup);
+}
+
+/** Given the address of the document itself, the library would accept any issuer in it. */
+function isIssuer({ href, origin, pathname, protocol, hostname }: URL): boolean {
+  const isSafe = protocol === 'https:' || isLoopback(hostname);
+  return isSafe && href === origin + pathname && !pathname.includes('/.well-known/');
+}
+
+function readCas(path: string): Result<readonly string[], StartFailure> {
+  const file = readSmallFile(path, 'CA file');
+  if (!file.ok) return file;
+  const certificates = pemCertificates(file.value);
+  if (certificates.length > 0) return ok(certificates);
+  return err({
+    problem: `The CA file ${path} holds no certificate in PEM format.`,
+    next: 'Convert a binary one with "openssl x509 -inform der -in FILE".',
+  });
+}

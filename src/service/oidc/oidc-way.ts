@@ -1,0 +1,44 @@
+import { oidcPaths } from '../../domain/session/access/sign-in';
+import { err } from '../../lib/result';
+import type { WayIn } from '../access/admission';
+import type { BrowserSessions } from '../access/browser-sessions';
+import { providerRefusals } from '../access/refusals';
+import { personByRoles } from '../access/roles-file';
+import type { Site } from '../access/site';
+import type { Terminal } from '../terminal';
+import { OidcFlow } from './oidc-flow';
+import type { OidcSetup } from './oidc-setup';
+import { IdentityProvider } from './provider';
+import { ProviderSessions } from './provider-sessions';
+
+/** Lets in a browser whose person the identity provider has signed in, for as long as it confirms that. */
+export function openOidc(
+  setup: OidcSetup,
+  site: Site,
+  browsers: BrowserSessions,
+  terminal: Terminal,
+): { readonly way: WayIn; readonly flow: OidcFlow } {
+  const provider = new IdentityProvider(setup, site.url + oidcPaths.callback);
+  const sessions = new ProviderSessions(`${setup.issuer.href} ${setup.clientId}`, provider, browsers.tokens, terminal);
+  const flow = new OidcFlow({ site, provider, browsers, sessions, terminal });
+  void provider.check().then((checked) => {
+    if (checked.ok) return;
+    const next = 'Check --oidc-issuer and --oidc-ca. Each sign-in tries again, and the other ways in work.';
+    terminal.explain(
+      { problem: `The identity provider cannot be used. ${checked.error.text}`, next },
+      { event: 'sign-in' },
+    );
+  });
+  const admit: WayIn['admit'] = async (request, place) => {
+    const decision = await browsers.admit(request, async ({ by, name }, cookie) => {
+      if (by !== 'oidc') return null;
+      const named = await sessions.personOf(cookie);
+      return named.ok
+        ? personByRoles(named.value, setup.roles, place)
+        : err({ ...providerRefusals[named.error], person: name });
+    });
+    const failure = flow.failureOf(request);
+    return decision?.ok === true || failure === undefined ? decision : err(providerRefusals[failure]);
+  };
+  return { way: { methods: ['oidc'], admit }, flow };
+}

@@ -1,0 +1,118 @@
+import * as v from 'valibot';
+import type { DurationMs } from '../../domain/base/time';
+import { err, ok, type Result } from '../../lib/result';
+import type { providerRefusals } from '../access/refusals';
+import type { NamedPerson } from '../access/roles-file';
+import type { Secrets } from '../access/secrets';
+import { RecentKeys } from '../log/recent-keys';
+import { errorCode } from '../state/files';
+import { parseJson } from '../state/json-file';
+import type { Terminal } from '../terminal';
+import type { IdentityProvider, ProviderTokens } from './provider';
+import type { ProviderFault } from './provider-fault';
+
+/** A session that is in use is confirmed this often, and lets no one in once that has failed for so long (ms). */
+export const confirmation = { every: 60_000, lasts: 300_000, retryAfter: 10_000 } as const;
+
+const sessionSchema = v.object({
+  /** The issuer and the client ID. No other provider may be sent these tokens. */
+  registration: v.string(),
+  person: v.object({ name: v.string(), groups: v.pipe(v.array(v.string()), v.readonly()) }),
+  tokens: v.object({ subject: v.string(), accessToken: v.string(), refreshToken: v.nullable(v.string()) }),
+  startedAt: v.number(),
+  confirmedAt: v.number(),
+});
+type ProviderSession = v.InferOutput<typeof sessionSchema>;
+
+/** Keeps each sign-in in step with the provider. Its tokens are enclosed with the browser's cookie. */
+export class ProviderSessions {
+  /** By cookie. A provider takes a second use of a refresh token for theft. */
+  readonly #confirming = new Map<string, Promise<void>>();
+  readonly #attempts = new RecentKeys(confirmation.retryAfter);
+  readonly #warnings = new RecentKeys(confirmation.lasts);
+
+  constructor(
+    private readonly registration: string,
+    private readonly provider: IdentityProvider,
+    private readonly cookies: Secrets,
+    private readonly terminal: Terminal,
+  ) {}
+
+  /** The enclosure of a new session. */
+  begin(person: NamedPerson, tokens: ProviderTokens): string {
+    if (tokens.refreshToken === null)
+      this.#warn('The identity provider gave no refresh token, so this sign-in ends with its access token.');
+    const now = Date.now();
+    const session: ProviderSession = {
+      registration: this.registration,
+      person,
+      tokens,
+      startedAt: now,
+      confirmedAt: now,
+    };
+    return JSON.stringify(session);
+  }
+
+  /** Waits for the provider only if its last word is too old. */
+  async personOf(cookie: string): Promise<Result<NamedPerson, keyof typeof providerRefusals>> {
+    let session = await this.#read(cookie);
+    if (session !== null && ageOf(session) >= confirmation.every) {
+      this.#startConfirming(cookie);
+      if (ageOf(session) >= confirmation.lasts) await this.#confirming.get(cookie);
+      session = await this.#read(cookie);
+    }
+    if (session === null) return err('providerEnded');
+    return ageOf(session) < confirmation.lasts ? ok(session.person) : err('providerDown');
+  }
+
+  #startConfirming(cookie: string): void {
+    if (this.#confirming.has(cookie) || !this.#attempts.isNew(cookie, Date.now())) return;
+    const confirming = this.#confirm(cookie)
+      .catch((error: unknown) => this.#warn(`A sign-in cannot be saved (${errorCode(error)}).`))
+      .finally(() => this.#confirming.delete(cookie));
+    this.#confirming.set(cookie, confirming);
+  }
+
+  async #confirm(cookie: string): Promise<void> {
+    const before = await this.#read(cookie);
+    if (before === null) return;
+    const issued = await this.provider.refresh(before.tokens);
+    if (!issued.ok) return this.#failed(cookie, before, issued.error);
+    // At once, because the earlier refresh token may be used up.
+    const session = { ...before, tokens: issued.value.tokens };
+    await this.#write(cookie, session);
+    const person = await this.provider.identify(issued.value);
+    if (!person.ok) return this.#failed(cookie, session, person.error);
+    await this.#write(cookie, { ...session, person: person.value, confirmedAt: Date.now() });
+  }
+
+  async #failed(
+    cookie: string,
+    { person: { name } }: ProviderSession,
+    { isDenial, text }: ProviderFault,
+  ): Promise<void> {
+    if (isDenial) {
+      await this.#write(cookie, null);
+      this.terminal.say(`The sign-in of ${name} has ended. ${text}`, { event: 'sign-out', person: name });
+    } else this.#warn(`The identity provider does not confirm sign-ins. ${text}`);
+  }
+
+  async #read(cookie: string): Promise<ProviderSession | null> {
+    const session = parseJson((await this.cookies.enclosureOf(cookie)) ?? '', sessionSchema);
+    if (session?.registration !== this.registration) return null;
+    return Date.now() - session.startedAt < this.cookies.lifetime ? session : null;
+  }
+
+  #write(cookie: string, session: ProviderSession | null): Promise<void> {
+    return this.cookies.enclose(cookie, JSON.stringify(session));
+  }
+
+  #warn(text: string): void {
+    if (this.#warnings.isNew(text, Date.now())) this.terminal.warn(text, { event: 'sign-in' });
+  }
+}
+
+/** A clock that is set back must not prolong it. */
+function ageOf({ confirmedAt }: ProviderSession): DurationMs {
+  return Math.abs(Date.now() - confirmedAt);
+}
