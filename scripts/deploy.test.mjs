@@ -6,18 +6,29 @@ import { name, version } from '../package.json';
 import { readConfig } from '../src/domain/session/installation/config';
 import { readCommandLine } from '../src/service/command-line';
 import { printHeaders } from '../src/service/headers-command';
+import { usage } from '../src/service/usage';
+import { variableOf } from '../src/service/variables';
 import { demoAccounts } from './cluster/accounts.mjs';
 import { root } from './setup/run.mjs';
 
-const manual = ['start/install', 'operate/deploy', 'operate/static-hosting', 'operate/accounts', 'reference/config']
+const manual = [
+  'start/install',
+  'operate/deploy',
+  'operate/containers',
+  'operate/kubernetes',
+  'operate/static-hosting',
+  'operate/accounts',
+  'reference/config',
+]
   .map((page) => readFileSync(`${root}/docs/${page}.md`, 'utf8'))
   .join('\n');
 const examples = readdirSync(`${root}/docs/operate/examples`);
-const everything = [manual, ...examples.map(example)].join('\n');
+const everything = [manual, ...examples.map(example), ...['Dockerfile', 'compose.yaml'].map(deployed)].join('\n');
 const { faults } = readConfig(Buffer.from(example('config.json')));
 
 test('the manual links to every example', () => {
-  const pages = manual + readFileSync(`${root}/docs/operate/automation.md`, 'utf8');
+  const pages =
+    manual + ['automation', 'sign-in'].map((page) => readFileSync(`${root}/docs/operate/${page}.md`, 'utf8')).join();
   expect(examples.filter((file) => !pages.includes(`examples/${file})`))).toEqual([]);
 });
 
@@ -44,17 +55,25 @@ test.each([
   ['the commands of the manual', manual, /(?:^ +(?:sudo )?conclave(?: open)?|conclave:[\d.]+) (--.*)$/gm],
   ['the text of the manual', manual, /`(--[\w-]+ [A-Z]+)`/g],
   ['conclave.service', example('conclave.service'), /^ExecStart=.* conclave (.*)$/gm],
-  ['kubernetes.yaml', example('kubernetes.yaml'), /args: \[(.*)\]$/gm],
 ])('the options in %s exist', (_, text, pattern) => {
   const lines = found(text, pattern);
   expect(lines).not.toEqual([]);
   expect(lines.filter((line) => !readCommandLine(line.split(/,? /)).ok)).toEqual([]);
 });
 
+test('the variables of the containers and the options of the chart exist', () => {
+  const options = found(usage, /--([a-z-]+)/g);
+  expect(options.map(variableOf)).toEqual(expect.arrayContaining(found(everything, /(CONCLAVE_(?!TOKEN\b)\w+)/g)));
+  const { properties, definitions } = JSON.parse(deployed('helm/conclave/values.schema.json'));
+  expect(options).toEqual(
+    expect.arrayContaining([...properties.options.propertyNames.anyOf[0].enum, ...definitions.fileOption.enum]),
+  );
+});
+
 test('tunnels and probes use the default port', () => {
   const line = readCommandLine([]);
   const ports = [
-    /127\.0\.0\.1:(?!4222)(\d+)/g,
+    /127\.0\.0\.1:(?![48]222)(\d+)/g,
     /-L (\d+):/g,
     /port-forward \S+ (\d+):/g,
     /port-forward \S+ \d+:(\d+)/g,
@@ -64,7 +83,8 @@ test('tunnels and probes use the default port', () => {
 
 test('the packed file and the image are named after this version', () => {
   expect(found(everything, /([\w-]+-[\d.]+)\.tgz/g)).toEqual([`${name}-${version}`]);
-  expect(found(everything, /localhost\/conclave:([\d.]+)/g)).toEqual([version]);
+  expect(found(everything, /\/conclave:([\d.]+)/g)).toEqual([version]);
+  expect(found(deployed('helm/conclave/Chart.yaml'), /^(?:version|appVersion): (.*)/gm)).toEqual([version]);
 });
 
 test("observers get the same subjects as the demo's", () => {
@@ -86,6 +106,11 @@ test("a tenant gets the same subject as the demo's", () => {
     subjects,
   );
 });
+
+/** @param {string} file */
+function deployed(file) {
+  return readFileSync(`${root}/deploy/${file}`, 'utf8');
+}
 
 /** @param {string} file */
 function example(file) {
