@@ -3,7 +3,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { name } from '../package.json';
-import { usage } from '../src/service/command-line';
+import { usage } from '../src/service/usage';
 import { root } from './setup/run.mjs';
 
 const pages = [...readdirSync(root), ...filesIn('docs')].filter((file) => file.endsWith('.md'));

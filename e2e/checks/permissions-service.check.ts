@@ -1,11 +1,19 @@
+import { writeFileSync } from 'node:fs';
+import { launchService } from '../../scripts/service/process.mjs';
+import { demoBuild } from '../../scripts/setup/build.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
 import type { Incident } from '../../src/domain/cluster/diagnosis/incident';
 import { roles, type Rights, type Role } from '../../src/domain/session/access/roles';
 import { scopes } from '../../src/domain/session/access/scopes';
+import { finishSignIn, startProvider } from '../../src/testing/identity-provider';
+import { visit } from '../support/operations';
+import { portForProgram } from '../support/programs';
 import { askForAll, foreignAnswers, manualAnswers, namesAccount } from '../support/rights-matrix';
+import { afterServices, stopServices } from '../support/service';
+import { buildOf } from '../support/service-client';
 import { expect, test } from '../support/test';
-import { alpha, bravo, startTwoAccounts } from '../support/two-accounts';
+import { alpha, bravo, serviceMark, startTwoAccounts } from '../support/two-accounts';
 
 const grants = roles.flatMap((role) => [role, `${role}@${alpha.account}`]);
 const reaches = [{}, { account: alpha.account }] as const;
@@ -49,3 +57,49 @@ for (const line of [newestLine, '2.10'] as const) {
     }
   });
 }
+
+test.afterEach(stopServices);
+
+test('one sign-in has what the manual says for its role in each of two clusters', async () => {
+  const given = { staging: 'administrator', production: 'viewer' } as const;
+  const worlds = { staging: await startTwoAccounts(newestLine), production: await startTwoAccounts(newestLine) };
+  const args: string[] = [];
+  for (const [label, world] of Object.entries(worlds)) {
+    afterServices(() => world.stop());
+    await world.service.stop();
+    const context = (user: string) => `${label}=${world.cluster.dir}/service/${serviceMark}${user}.json`;
+    args.push('--context', context('admin'), '--account-context', context('a'));
+  }
+  const [folder, port] = [worlds.staging.cluster.dir, await portForProgram()];
+  const url = `http://127.0.0.1:${port}`;
+  const provider = await startProvider(folder, `${url}/oidc/callback`);
+  afterServices(provider.close);
+  provider.people.set('ann', { groups: ['dev'] }).set('owner', {});
+  writeFileSync(`${folder}/roles`, '@dev:staging=administrator production=viewer\nowner@example.com:administrator\n');
+  args.push(`--url=${url}`, `--port=${port}`, `--auth-roles=${folder}/roles`, `--state=${folder}/both`);
+  const service = await launchService([...args, ...provider.args, `--pages=${demoBuild.directory}`]);
+  afterServices(() => service.stop());
+  const signIn = async (who: string) =>
+    (await finishSignIn(await provider.beginSignIn(`${url}/oidc/start`, who))).headers;
+  const [ann, ofOwner] = [await signIn('ann'), await signIn('owner')];
+  const build = await buildOf(service, ann);
+  const place = (label: string) => ({ url: `${url}/clusters/${label}` });
+  const pages = {
+    staging: await visit(place('staging'), ann, build),
+    production: await visit(place('production'), ann, build),
+  };
+
+  for (const label of ['staging', 'production'] as const) {
+    await waitFor(() => service.output().includes(`[${label}] Signed in to the account`), { what: label });
+    // As every page does now and then. It must leave the page of the other cluster alone.
+    await pages[label].http('GET', '/session');
+    const owner = await visit(place(label), ofOwner, build);
+    await owner.watch('incidents');
+    const { id } = await waitFor(() => owner.rows<Incident>('incidents')[0], { what: 'an incident' });
+    const expected = manualAnswers({ role: given[label] }, 'person');
+    expect(await askForAll(pages[label], await worlds[label].prepare(alpha, owner, id)), label).toEqual(expected);
+    const allowed = Object.values(expected).filter((answer) => answer === 'allowed');
+    console.log(`  ${given[label]} of ${label}: ${allowed.length} of ${Object.keys(expected).length} allowed`);
+  }
+  expect(service.output()).toContain('[production] Refused runCommand. event=refusal person=ann@example.com');
+});

@@ -49,7 +49,7 @@ export async function visit(service: { readonly url: string }, headers: RequestH
         one.type === 'patch' && one.topic === topic ? one.rows.map(({ row }) => row as Row) : [],
       ),
     async http(method: string, path: string, body = '') {
-      const reply = await ask(service, method, `${path}?${query}`, headers, body);
+      const reply = await ask(service, method, `${new URL(service.url + path).pathname}?${query}`, headers, body);
       page.received.push(Buffer.from(reply.body));
       return reply;
     },

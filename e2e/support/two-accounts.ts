@@ -71,7 +71,7 @@ async function fill(cluster: Cluster, { mark, login }: Side) {
 export type TwoAccounts = Awaited<ReturnType<typeof startTwoAccounts>>;
 
 /** `grants`: those that get a token of the tokens file besides the administrator, as `ROLE` or `ROLE@ACCOUNT`. */
-export async function startTwoAccounts(line: Line, grants: readonly string[] = []) {
+export async function startTwoAccounts(line: Line, grants: readonly string[] = [], env: Record<string, string> = {}) {
   const { path, version } = await ensureNatsServer({ line });
   const [admin, app, orders] = [loginOf(`${serviceMark}admin`), loginOf('alpha_user'), loginOf('bravo_user')];
   const [inAlpha, inBravo, imported] = [loginOf(`${serviceMark}a`), loginOf(`${serviceMark}b`), loginOf('imported')];
@@ -93,6 +93,7 @@ export async function startTwoAccounts(line: Line, grants: readonly string[] = [
   const service = await serveCluster({
     ...{ folder: join(cluster.dir, 'service'), urls: cluster.servers.map(clientUrl), pages: demoBuild.directory },
     ...{ login: admin, accounts: [inAlpha, inBravo], args: ['--auth-tokens', tokensFile] },
+    env,
   });
   const adminToken = tokens.get('administrator')!;
   const { messages } = await openSocket(service, bearer(adminToken), 'unknown');
@@ -100,7 +101,7 @@ export async function startTwoAccounts(line: Line, grants: readonly string[] = [
   const visitWith = (token: string) => visit(service, bearer(token), build);
 
   return {
-    ...{ cluster, service, clients, importedLogin: imported },
+    ...{ cluster, service, clients, tokens, importedLogin: imported },
     visitAs: (grant: string) => visitWith(tokens.get(grant)!),
     visitFrame: async (wanted: WantedToken) => visitWith((await issueToken(service, adminToken, wanted)).value),
 

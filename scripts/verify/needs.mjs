@@ -5,7 +5,9 @@ import { newestLine } from '../nats-server/lines.mjs';
 import { prepareLines } from '../nats-server/tested-lines.mjs';
 import { demoBuild, ensureBuild, productionBuild, serviceBuild } from '../setup/build.mjs';
 import { ensureChromium } from '../setup/chromium.mjs';
+import { ensureFromConda } from '../setup/conda.mjs';
 import { ensureOtherBrowsers } from '../setup/other-browsers.mjs';
+import { install, mayInstall, onPath } from '../setup/programs.mjs';
 import { ensureStreamingServer } from '../streaming/ensure.mjs';
 
 /** @typedef {keyof typeof providers} Need */
@@ -18,6 +20,15 @@ const providers = {
   'streaming server': () => ensureStreamingServer({ say: console.log }).then(() => ({})),
   'nats CLI': async () => ({ NATS_CLI: (await ensureNatsCli()).path }),
   Alertmanager: async () => ({ ALERTMANAGER: await ensureAlertmanager() }),
+  Prometheus: () => ensureFromConda('prometheus'),
+  'oauth2-proxy': () => ensureFromConda('oauth2-proxy'),
+  Kubernetes: () => ensureFromConda('helm', 'kubectl', 'kube-apiserver', 'etcd'),
+  'container tools': async () => {
+    const isMissing = () => ['buildah', 'runc', 'ip'].some((name) => onPath([name]) === undefined);
+    if (isMissing() && mayInstall()) await install(['buildah', 'runc', 'iproute2']);
+    if (isMissing() || process.getuid?.() !== 0) throw new Error('Run it as root on Linux, with buildah, runc and ip.');
+    return ensureFromConda('helm', 'docker-compose');
+  },
   'other browsers': ensureOtherBrowsers,
   browser: async () => {
     for (const build of [demoBuild, productionBuild, serviceBuild]) await ensureBuild(build);

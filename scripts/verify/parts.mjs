@@ -226,6 +226,30 @@ export const parts = {
     ...checks('alertmanager.check', '--workers=5'),
     needs: ['newest server', 'browser', 'Alertmanager'],
   },
+  prometheus: {
+    what: "A real Prometheus runs the alert rules and the dashboard's queries; two instances give one notification",
+    ...checks('prometheus.check'),
+    needs: ['newest server', 'browser', 'Alertmanager', 'Prometheus'],
+  },
+  'deploy/chart': {
+    what: 'The Helm chart: lint, its schema, and installing and upgrading on a real API server',
+    ...checks('deploy/chart'),
+    needs: ['Kubernetes'],
+  },
+  'deploy/image': {
+    what: 'The image, built and run with the settings of Compose and of the chart, also without quorum (needs root)',
+    ...checks('deploy/image'),
+    needs: ['newest server', 'browser', 'container tools'],
+  },
+  'single-sign-on': {
+    what: 'Sign-in, a changed group, withdrawal and sign-out at a real provider, directly and through oauth2-proxy',
+    ...checks('single-sign-on.check', '--workers=3'),
+    needs: ['browser', 'oauth2-proxy'],
+  },
+  'service/tenants': {
+    what: "Large fetches, series and key lists within 512 MiB, and another tenant's reads meanwhile (needs root)",
+    ...checks('service/tenants.check'),
+  },
   'wall/failures': {
     what: 'What a wall says while servers, the service and the network fail',
     ...checks('wall-failures.check'),

@@ -1,0 +1,161 @@
+/** One tenant takes all that it can, while another reads. */
+import { randomBytes } from 'node:crypto';
+import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
+import { Worker } from 'node:worker_threads';
+import { expect, test } from '@playwright/test';
+import { AckPolicy } from 'nats.ws';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import type { KeysReport } from '../../../src/domain/account/queries/buckets';
+import type { JobReport, JobUpdate } from '../../../src/domain/account/queries/client-queries';
+import type { FetchResult } from '../../../src/domain/account/queries/consume';
+import type { ConsumerModel } from '../../../src/domain/cluster/model/cluster-model';
+import { Codec } from '../../../src/engine/codec';
+import { bearer } from '../../support/frame-tokens';
+import type { Visitor } from '../../support/operations';
+import { afterServices, stopServices } from '../../support/service';
+import { alpha, bravo, keyIn, startTwoAccounts, type TwoAccounts } from '../../support/two-accounts';
+import { memoryLimit } from './memory-limit';
+
+const MiB = 2 ** 20;
+const keys = 200_000;
+const times = <T>(count: number, make: (n: number) => Promise<T>) =>
+  Promise.all(Array.from({ length: count }, (_, n) => make(n)));
+const query = <Value>(page: Visitor, name: string, args: unknown) => page.value<Value>('accountQuery', { name, args });
+
+let world: TwoAccounts;
+let memory: ReturnType<typeof memoryLimit>;
+
+test.beforeAll(async () => {
+  memory = memoryLimit(512 * MiB);
+  world = await startTwoAccounts(newestLine, [`operator@${bravo.account}`], memory.env);
+  afterServices(() => world.stop());
+  const stream = world.clients.app.jetstream({ timeout: 60_000 });
+  await world.clients.orders.jetstream().publish('bravo_subject', 'the small message');
+  for (let n = 0; n < 100; n += 1) await stream.publish('alpha_subject', randomBytes(1e6));
+  for (let done = 0; done < keys; done += 2000)
+    await times(2000, (n) => stream.publish(`$KV.keys.a.b.c.d.${done + n}`, '1'));
+  await (await world.clients.app.jetstreamManager()).streams.purge('KV_keys', { filter: '$KV.keys.key' });
+});
+test.afterAll(stopServices);
+
+function startReader(url: string) {
+  const args = { stream: keyIn(bravo.account, 'bravo_only'), at: { kind: 'sequence', seq: 1 } };
+  const request = new Codec().encode({ type: 'req', id: 1, op: 'accountQuery', args: { name: 'message', args } });
+  const headers = bearer(world.tokens.get(`operator@${bravo.account}`)!);
+  return new Worker(new URL('steady-reader.mjs', import.meta.url), {
+    workerData: { url, headers, request, expected: 'the small message' },
+  });
+}
+
+/** Runs `use` on so many pages of one tenant. A refusal for its budget is a result. */
+async function beside<T>(pages: number, use: (page: Visitor, n: number) => Promise<T>, readsWithin = 500) {
+  const other = await world.visitFrame({ account: bravo.account });
+  const own = await times(pages, () => world.visitFrame({ account: alpha.account }));
+  const took: number[] = [];
+  const reader = startReader(other.socket.url).on('message', (ms: number) => took.push(ms));
+  afterServices(() => reader.terminate());
+  const nextRead = () => once(reader, 'message', { signal: AbortSignal.timeout(20_000) });
+  await nextRead();
+  const refused = (error: Error) => (error.message.includes('overBudget') ? 'refused' : Promise.reject(error));
+  const results = await Promise.all(own.map((page, n) => use(page, n).catch(refused)));
+  // The reader stops at a read that fails.
+  await nextRead();
+  await reader.terminate();
+  for (const page of [other, ...own]) page.socket.close();
+  const resident = Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${world.service.pid}/status`, 'utf8'))?.[1]) >> 10;
+  console.log(
+    `${test.info().title}: slowest of ${took.length} reads ${Math.round(Math.max(...took))} ms, peak so far ${Math.round(memory.peak() / MiB)} MiB (resident: ${resident} MiB)`,
+  );
+  expect.soft(Math.max(...took)).toBeLessThan(readsWithin);
+  expect(memory.peak()).toBeGreaterThan(50 * MiB);
+  expect(other.messages.filter((one) => one.type === 'status' && one.status.link !== 'live')).toEqual([]);
+  expect(world.service.output()).not.toMatch(/Lost the connection|Reconnected|Internal error/);
+  return results;
+}
+
+/** Reads a job until it ends or `take` has had enough. */
+async function follow(page: Visitor, kind: string, args: object, take = (_report: JobReport) => false) {
+  const job = await query<number>(page, 'startJob', { kind, args });
+  for (let after = 0; ;) {
+    const { revision, report, end } = await query<JobUpdate>(page, 'readJob', { job, after });
+    page.messages.length = page.received.length = 0;
+    if (end?.kind === 'failed') throw new Error(end.failure.kind);
+    if (take(report) || end !== null) return report;
+    after = revision;
+  }
+}
+
+async function countKeys(page: Visitor, filter: string) {
+  let count = 0;
+  await follow(page, 'keys', { stream: keyIn(alpha.account, 'KV_keys'), filter }, (report) => {
+    count += (report as KeysReport).changed.length;
+    return (report as KeysReport).complete;
+  });
+  return count;
+}
+
+async function fetchAll(page: Visitor, name: string) {
+  const { consumers } = await world.clients.app.jetstreamManager();
+  await consumers.add('alpha_only', { durable_name: name, ack_policy: AckPolicy.Explicit, ack_wait: 3600e9 });
+  const args = { consumer: keyIn(alpha.account, 'alpha_only', name), batch: 100, wait: 5000, group: null };
+  let received = 0;
+  while (received < 100) {
+    const { deliveries } = await query<FetchResult>(page, 'fetchNext', { ...args, batch: 100 - received });
+    expect(deliveries.map(({ times }) => times)).toEqual([1, 1, 1, 1]);
+    page.messages.length = page.received.length = 0;
+    received += deliveries.length;
+    expect((await consumers.info('alpha_only', name)).num_ack_pending).toBe(received);
+  }
+  return received;
+}
+
+function publish(page: Visitor, count: number) {
+  const series = { subject: 'alpha_subject', body: 'x'.repeat(900_000), headers: [], id: null, from: 1, every: 0 };
+  return follow(page, 'publishMany', { ...series, count, stream: keyIn(alpha.account, 'alpha_only') });
+}
+
+test('three pages fetch 100 messages of 1 MB each', async () => {
+  expect(await beside(3, (page, n) => fetchAll(page, `own${n}`))).toEqual([100, 100, 100]);
+});
+
+test('three pages publish 300 messages of 900 kB each', async () => {
+  expect(await beside(3, (page) => publish(page, 300))).toMatchObject(Array(3).fill({ stored: 300 }));
+});
+
+test('thirty pages publish such messages', async () => {
+  // The service unpacks ten requests at a time, which bounds their memory. A read waits behind the other twenty.
+  expect(await beside(30, (page) => publish(page, 60), 2000)).toContain('refused');
+});
+
+test('ten pages list 200,000 keys', async () => {
+  expect(await beside(10, (page) => countKeys(page, '>'))).toEqual(Array(10).fill(keys));
+});
+
+test('ten pages list them with ten patterns', async () => {
+  const pattern = (n: number) =>
+    `${['a', 'b', 'c', 'd'].map((token, at) => ((n >> at) & 1 ? '*' : token)).join('.')}.*`;
+  expect(new Set(await beside(10, (page, n) => countKeys(page, pattern(n))))).toEqual(new Set([keys, 'refused']));
+});
+
+test('a viewer does not learn which key an operator watches', async () => {
+  const [operator, viewer] = [await world.visitFrame({}), await world.visitFrame({ role: 'viewer' })];
+  await countKeys(operator, 'salary.ann');
+  await viewer.watch('consumers', { stream: keyIn(alpha.account, 'KV_keys') });
+  await operator.watch('consumers', { stream: keyIn(alpha.account, 'KV_keys') });
+  const watcher = () =>
+    operator.rows<ConsumerModel>('consumers').find(({ config }) => config?.filterSubjects.join().includes('salary'));
+  const { key } = await waitFor(watcher, { what: 'the consumer of the watch' });
+  await waitFor(() => viewer.rows<ConsumerModel>('consumers').find((one) => one.key === key && one.config), {
+    what: 'its row',
+  });
+  await query(viewer, 'consumerDetail', { consumer: key });
+  expect(Buffer.concat(viewer.received).includes('salary')).toBe(false);
+});
+
+test('three pages fetch those messages through an import', async () => {
+  const owner = await world.visitAs('administrator');
+  for (const { account } of [alpha, bravo]) await owner.value('disconnectAccount', account);
+  expect(await beside(3, (page, n) => fetchAll(page, `imported${n}`))).toEqual([100, 100, 100]);
+});
