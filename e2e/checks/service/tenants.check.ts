@@ -33,7 +33,7 @@ test.beforeAll(async () => {
   afterServices(() => world.stop());
   const stream = world.clients.app.jetstream({ timeout: 60_000 });
   await world.clients.orders.jetstream().publish('bravo_subject', 'the small message');
-  for (let n = 0; n < 100; n += 1) await stream.publish('alpha_subject', randomBytes(1e6));
+  for (let n = 0; n < 100; n += 1) await stream.publish('shared.large', randomBytes(1e6));
   for (let done = 0; done < keys; done += 2000)
     await times(2000, (n) => stream.publish(`$KV.keys.a.b.c.d.${done + n}`, '1'));
   await (await world.clients.app.jetstreamManager()).streams.purge('KV_keys', { filter: '$KV.keys.key' });
@@ -98,15 +98,15 @@ async function countKeys(page: Visitor, filter: string) {
 
 async function fetchAll(page: Visitor, name: string) {
   const { consumers } = await world.clients.app.jetstreamManager();
-  await consumers.add('alpha_only', { durable_name: name, ack_policy: AckPolicy.Explicit, ack_wait: 3600e9 });
-  const args = { consumer: keyIn(alpha.account, 'alpha_only', name), batch: 100, wait: 5000, group: null };
+  await consumers.add('shared', { durable_name: name, ack_policy: AckPolicy.Explicit, ack_wait: 3600e9 });
+  const args = { consumer: keyIn(alpha.account, 'shared', name), batch: 100, wait: 5000, group: null };
   let received = 0;
   while (received < 100) {
     const { deliveries } = await query<FetchResult>(page, 'fetchNext', { ...args, batch: 100 - received });
     expect(deliveries.map(({ times }) => times)).toEqual([1, 1, 1, 1]);
     page.messages.length = page.received.length = 0;
     received += deliveries.length;
-    expect((await consumers.info('alpha_only', name)).num_ack_pending).toBe(received);
+    expect((await consumers.info('shared', name)).num_ack_pending).toBe(received);
   }
   return received;
 }
@@ -118,6 +118,17 @@ function publish(page: Visitor, count: number) {
 
 test('three pages fetch 100 messages of 1 MB each', async () => {
   expect(await beside(3, (page, n) => fetchAll(page, `own${n}`))).toEqual([100, 100, 100]);
+});
+
+test('a fetch that does not wait gets the last messages of a replicated consumer', async () => {
+  const page = await world.visitFrame({ account: bravo.account });
+  const args = { consumer: keyIn(bravo.account, 'shared', 'reader'), batch: 100, wait: 0, group: null };
+  for (let count = 1; count < 10; count += 1) {
+    await times(count, () => world.clients.orders.jetstream().publish('shared.a'));
+    const { consumers } = await world.clients.orders.jetstreamManager();
+    await expect.poll(async () => (await consumers.info('shared', 'reader')).num_pending).toBe(count);
+    expect((await query<FetchResult>(page, 'fetchNext', args)).deliveries).toHaveLength(count);
+  }
 });
 
 test('three pages publish 300 messages of 900 kB each', async () => {

@@ -12,15 +12,10 @@ import {
 } from '../../domain/account/queries/consume';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import { serverMs, type DurationMs } from '../../domain/base/time';
-import { err, mapValue, ok } from '../../lib/result';
-import {
-  pull,
-  sendOnce,
-  subjectOf,
-  type PulledMessage,
-  type PullEnd,
-  type PullRequest,
-} from '../../transport/account-client';
+import { err, ok } from '../../lib/result';
+import { pull, sendOnce, subjectOf, type PulledMessage, type PullEnd } from '../../transport/account-client';
+import type { Subject } from '../../transport/subject';
+import type { Transport } from '../../transport/transport';
 import type { PipelineDeps } from '../deps';
 import { failureOf, type Queried } from './api-request';
 import { clientFailure, ownConnection } from './own-connection';
@@ -48,37 +43,52 @@ export async function fetchNext(
   if (api === null) return err({ kind: own === null ? 'noAccess' : 'notLive' });
   const to = subjectOf([...api, 'CONSUMER', 'MSG', 'NEXT', streamName, name].join('.'));
   if (to === null) return err({ kind: 'unsendable' });
-  const request = {
-    subject: to,
+  const limited = {
     batch: Math.min(Math.max(1, Math.floor(batch)), maxFetchBatch),
-    expiresMs: Math.min(Math.max(0, wait), maxFetchWaitSeconds * 1000),
-    ...(group === null ? {} : { group: { group: group.name, ...(group.pin === null ? {} : { id: group.pin }) } }),
+    wait: Math.min(Math.max(0, wait), maxFetchWaitSeconds * 1000),
+    group,
   };
-  const pulled = await pullWithin(batchBytes, request, (one) =>
-    pull(deps.senders.reaching(account), deps.clock, one, signal),
-  );
-  if (!pulled.ok) return err(failureOf(pulled.error));
-  const { messages, end } = pulled.value;
-  const ended = endOf(end);
-  const pinFromHeader = messages.at(-1)?.headers?.findLast(([name]) => name === pinHeader)?.[1];
-  const pin = ended.end === 'unpinned' ? null : (pinFromHeader ?? group?.pin ?? null);
-  return ok({ deliveries: messages.map(deliveryOf), ...ended, canSettle: own !== null, pin });
+  const fetched = await pullInSteps(deps.senders.reaching(account), deps.clock, to, limited, signal);
+  return fetched.ok ? ok({ ...fetched.value, canSettle: own !== null }) : fetched;
 }
 
-/** The server stops at the limit, so that nothing counts as delivered that does not arrive. One larger message passes. */
-async function pullWithin(
-  maxBytes: number,
-  request: PullRequest,
-  send: (request: PullRequest) => ReturnType<typeof pull>,
-): ReturnType<typeof pull> {
-  if (request.batch === 1) return send(request);
-  const pulled = await send({ ...request, maxBytes });
-  if (!pulled.ok || pulled.value.messages.length > 0 || pulled.value.end.kind !== 'status') return pulled;
-  const { end } = pulled.value;
-  const ofConsumer = Number(/MaxRequestMaxBytes of (\d+)/.exec(end.text)?.[1]);
-  if (ofConsumer < maxBytes) return pullWithin(ofConsumer, request, send);
-  if (endOf(end).end !== 'byteLimit') return pulled;
-  return mapValue(await send({ ...request, batch: 1 }), (one) => (one.end.kind === 'complete' ? { ...one, end } : one));
+/**
+ * Each pull asks for as many messages as would fit at the largest size. With `max_bytes`, a replicated consumer would send
+ * its final status ahead of the messages, which then count as delivered and never arrive.
+ */
+async function pullInSteps(
+  transport: Transport,
+  clock: PipelineDeps['clock'],
+  subject: Subject,
+  { batch, wait, group }: Omit<FetchArgs, 'consumer'>,
+  signal: AbortSignal,
+): Queried<Omit<FetchResult, 'canSettle'>> {
+  const until = clock.now() + wait;
+  const maxPayload = transport.link?.maxPayload ?? batchBytes;
+  const deliveries: DeliveredMessage[] = [];
+  let pin = group?.pin ?? null;
+  for (let room = batchBytes; ;) {
+    const request = {
+      subject,
+      batch: Math.min(batch - deliveries.length, Math.ceil(room / maxPayload)),
+      expiresMs: Math.max(0, Math.min(wait, Math.round(until - clock.now()))),
+      ...(group && { group: { group: group.name, ...(pin !== null && { id: pin }) } }),
+    };
+    const pulled = await pull(transport, clock, request, signal);
+    if (!pulled.ok && (deliveries.length === 0 || signal.aborted)) return err(failureOf(pulled.error));
+    if (!pulled.ok) return ok({ deliveries, pin, end: 'connectionLost', text: '' });
+    const { messages, end } = pulled.value;
+    const ended = endOf(end);
+    deliveries.push(...messages.map(deliveryOf));
+    pin =
+      ended.end === 'unpinned'
+        ? null
+        : (messages.at(-1)?.headers?.findLast(([name]) => name === pinHeader)?.[1] ?? pin);
+    if (end.kind !== 'complete' || deliveries.length === batch) return ok({ deliveries, pin, ...ended });
+    const sizes = messages.map(({ body, headers }) => body.length + (headers?.join().length ?? 0));
+    room -= sizes.reduce((sum, size) => sum + size);
+    if (room <= Math.max(...sizes)) return ok({ deliveries, pin, end: 'byteLimit', text: '' });
+  }
 }
 
 /** Sends the acknowledgement for a delivery once, and waits for the consumer leader to confirm it. */
@@ -105,7 +115,6 @@ const ends: readonly (readonly [code: number, pattern: RegExp, end: FetchEnd])[]
   [409, /^Consumer Deleted/i, 'consumerDeleted'],
   [409, /^Leadership Change|^Server Shutdown/i, 'leaderChanged'],
   [409, /MaxAckPending|^Exceeded Max ?Ack/i, 'ackPendingFull'],
-  [409, /^Message Size Exceeds MaxBytes/i, 'byteLimit'],
   [423, /./, 'unpinned'],
 ];
 

@@ -70,7 +70,7 @@ export type FetchEnd =
   | 'empty'
   /** The wait timed out. */
   | 'expired'
-  /** The next message would have made the batch too large. */
+  /** Another such message would make the batch too large. */
   | 'byteLimit'
   | 'consumerDeleted'
   /** The consumer's leader changed or was lost: fetch again. */
