@@ -13,6 +13,7 @@ import { startReceiver } from '../testing/webhook-receiver';
 import { readCommandLine } from './command-line';
 import { readSetup } from './read-setup';
 import { startService } from './start-service';
+import type { LogFacts } from './terminal';
 
 const soonAfter = new Date('2026-12-30T11:05:00Z');
 const orders = streamKey(domainName(''), accountId('APP'), streamName('ORDERS'));
@@ -100,7 +101,9 @@ async function serve(folder: string, args: readonly string[], env: NodeJS.Proces
   writeFileSync(join(pagesFolder, 'index.html'), '<head>');
   writeFileSync(join(pagesFolder, 'main.js'), 'today');
   const warnings: unknown[] = [];
-  const warn = (text: unknown) => void warnings.push(text);
+  const warn = (text: unknown, facts?: LogFacts) => {
+    if (facts?.event !== 'incident' && facts?.event !== 'refusal') warnings.push(text);
+  };
   const terminal = { say: () => undefined, warn, explain: warn };
   const line = readCommandLine([
     ...args,

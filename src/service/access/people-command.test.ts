@@ -92,7 +92,10 @@ describe('the commands', () => {
     await run('token change ci --account a@b');
     const read = readEntryFile(file, tokensFile);
     const rights = { role: 'viewer', account: 'a@b' };
-    expect(read.ok && read.value.entries.get('ci')).toEqual({ rights, hash: hashToken(token) });
+    expect(read.ok && read.value.entries.get('ci')).toEqual({
+      roles: new Map([[null, rights]]),
+      hash: hashToken(token),
+    });
   });
 
   it('that run at once lose nothing', async () => {

@@ -8,6 +8,7 @@ import { natsHome, valueOf } from '../../testing/nats-home';
 import { temporaryFolder } from '../../testing/state-folder';
 import { newContentTotal } from '../guard/content-ledger';
 import { lockStateFolder } from '../state/state-folder';
+import type { Terminal } from '../terminal';
 import { openCluster } from './open-cluster';
 import { readClusters } from './read-clusters';
 
@@ -26,7 +27,7 @@ async function serve(main: Cluster, other: Cluster) {
   const { env, context } = natsHome();
   context('main', { url: urlOf(main), ...main.logins.admin });
   context('app', { url: urlOf(other), ...other.logins.app });
-  const terminal = { say: vi.fn(), warn: vi.fn(), explain: vi.fn() };
+  const terminal = { say: vi.fn(), warn: vi.fn(), explain: vi.fn<Terminal['explain']>() };
   const [setup] = valueOf(readClusters({ context: ['main'], 'account-context': ['app'] }, env, terminal));
   const state = valueOf(await lockStateFolder(temporaryFolder(), terminal.warn));
   const deps = { state, label: null, build: 'test', webhook: null, contentTotal: newContentTotal(), terminal };
@@ -37,7 +38,8 @@ async function serve(main: Cluster, other: Cluster) {
     .map(({ name }) => name);
   await cluster.stop();
   await state.close();
-  return { accounts, explained: JSON.stringify(terminal.explain.mock.calls) };
+  const explained = terminal.explain.mock.calls.filter(([, facts]) => facts?.event === 'connection');
+  return { accounts, explained: JSON.stringify(explained) };
 }
 
 it('an account context is used with its own cluster, and not with a namesake', async () => {

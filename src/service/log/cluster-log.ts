@@ -3,7 +3,7 @@ import type { DurationMs } from '../../domain/base/time';
 import type { ClusterSession } from '../cluster-session';
 import type { Terminal } from '../terminal';
 import { ConnectionLog } from './connection-log';
-import { FindingLog } from './finding-log';
+import { IncidentLogger } from './incident-logger';
 
 const lookEvery: DurationMs = 1000;
 
@@ -11,7 +11,7 @@ const lookEvery: DurationMs = 1000;
 export function logCluster(session: ClusterSession, terminal: Terminal): Cancel {
   const { holder } = session;
   const connection = new ConnectionLog(terminal, (problem) => session.explain(problem));
-  const incidents = new FindingLog(terminal);
+  const incidents = new IncidentLogger(terminal);
   const timer = setInterval(() => {
     connection.observe(holder.status, holder.engine.clock.now());
     const rows = holder.view?.rows('incidents');

@@ -6,7 +6,7 @@ import { describeFinding } from '../../text/findings/finding-text';
 import type { Terminal } from '../terminal';
 
 /** Logs each finding of an incident when it is first open or changes its severity, and the incident's end. */
-export class FindingLog {
+export class IncidentLogger {
   readonly #t = englishTranslator();
   readonly #open = new Map<string, { readonly title: string; readonly findings: Set<string> }>();
 

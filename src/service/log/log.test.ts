@@ -9,7 +9,7 @@ import { Watch } from '../../testing/rule-table';
 import { terminalOf } from '../terminal';
 import { withActionLog } from './action-log';
 import { ConnectionLog } from './connection-log';
-import { FindingLog } from './finding-log';
+import { IncidentLogger } from './incident-logger';
 import type { LogFormat } from './log-line';
 import { serviceLog } from './service-log';
 
@@ -70,12 +70,12 @@ it('logs an outage, each of its causes once, and its end', () => {
 it('logs a lost quorum within the incident of a server, and the end', () => {
   const { lines, log } = setUp();
   const three = aCluster().withServers('n1', 'n2', 'n3');
-  const [watch, findingLog] = [new Watch(), new FindingLog(log)];
+  const [watch, logger] = [new Watch(), new IncidentLogger(log)];
   let incidents: Incidents = new Map();
   for (const cluster of [three, three.kill('n3'), three.kill('n3').kill('n2'), three, three]) {
     const { findings, model } = watch.keep(cluster, 60_000).replay;
     incidents = advanceIncidents(incidents, findings, model);
-    findingLog.observe(incidents);
+    logger.observe(incidents);
   }
   expect(lines.filter((line) => line.includes('WARN n3 is not responding'))).toHaveLength(1);
   expect(lines.join()).toMatch(/ERROR The meta group has lost quorum.*INFO Resolved: n3 is not responding/);
