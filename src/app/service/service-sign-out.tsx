@@ -2,11 +2,11 @@ import { LogOut } from 'lucide-react';
 import { useState } from 'react';
 import { confirmInterrupt } from '../../state/actions/work-in-progress';
 import { signOutOfService } from '../../state/sign-in/service-access';
-import { IconButton } from '../../ui/button';
+import { Button, IconButton } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 
 /** Signs this browser out. The service stays connected to the cluster. */
-export function ServiceSignOut() {
+export function ServiceSignOut({ isLabelled = false }: { readonly isLabelled?: boolean }) {
   const { t } = useTranslation();
   const [fault, setFault] = useState<Awaited<ReturnType<typeof signOutOfService>>>(null);
   const signOut = async () => {
@@ -15,9 +15,15 @@ export function ServiceSignOut() {
   };
   return (
     <>
-      <IconButton label={t('service:signOut')} onClick={() => void signOut()}>
-        <LogOut size={15} aria-hidden />
-      </IconButton>
+      {isLabelled ? (
+        <Button className="self-start" onClick={() => void signOut()}>
+          {t('service:signOut')}
+        </Button>
+      ) : (
+        <IconButton label={t('service:signOut')} onClick={() => void signOut()}>
+          <LogOut size={15} aria-hidden />
+        </IconButton>
+      )}
       {fault !== null && (
         <p role="alert" className="type-small basis-full text-crit-ink">
           {t(`service:signOutFailed.${fault}`)}

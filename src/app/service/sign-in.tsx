@@ -8,6 +8,7 @@ import { CodeBlock } from '../../ui/code-block';
 import { Notice } from '../../ui/notice';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation } from '../../ui/translate';
+import { ServiceSignOut } from './service-sign-out';
 import { SignInForm } from './sign-in-form';
 
 type PersonDenial = Exclude<AccessDenial, 'revoked'>;
@@ -83,7 +84,7 @@ interface DenialNoticeProps {
   readonly children?: ReactNode;
 }
 
-function DenialNotice({ denial, offer: { cause, methods, name, clusters }, children }: DenialNoticeProps) {
+function DenialNotice({ denial, offer: { cause, methods, name, clusters, isSuspended }, children }: DenialNoticeProps) {
   const { t } = useTranslation();
   const reason =
     (clusters.length > 0 ? 'noRoleHere' : cause) ??
@@ -100,6 +101,7 @@ function DenialNotice({ denial, offer: { cause, methods, name, clusters }, child
           ))}
         </div>
       )}
+      {isSuspended && <ServiceSignOut isLabelled />}
       {children}
     </Notice>
   );

@@ -12,6 +12,8 @@ export interface HttpRefusal {
   readonly headers?: Readonly<Record<string, string>>;
   /** Who is refused, for the log. */
   readonly person?: string;
+  /** A session that is let in again once the cause is gone, unless it is ended. */
+  readonly session?: { readonly name: string; readonly signOut: () => Promise<string> };
 }
 
 /** Who sent a request. */

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
 import type { Person } from '../../domain/session/access/roles';
-import { ok } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import { Serial } from '../../lib/serial';
 import type { AccessLog } from '../log/access-log';
 import { admitWhile, type Admission, type Decision } from './admission';
@@ -27,7 +27,9 @@ export class BrowserSessions {
       const decision = await admitWhile(token, () => this.#personOf(token, personOf));
       if (decision === null) continue;
       const signOut = () => this.tokens.useUp(token).then(() => this.site.cookie('', 0));
-      return decision.ok ? ok({ ...decision.value, signOut }) : decision;
+      if (decision.ok) return ok({ ...decision.value, signOut });
+      const suspended = decision.error.status === 401 ? null : await this.#grantOf(token);
+      return suspended === null ? decision : err({ ...decision.error, session: { name: suspended.name, signOut } });
     }
     return null;
   }

@@ -34,23 +34,40 @@ export async function serveSession({ gate, sockets, clusters }: SessionRouteDeps
   response.setHeader(signInHeaders.methods, ['address', ...gate.methods].join(' '));
   if (request.method === 'POST') return signIn(gate, call);
   const admitted = await gate.admit(request, call);
-  if (admitted.ok && admitted.value.renewal !== undefined) response.setHeader('Set-Cookie', admitted.value.renewal);
-  if (!admitted.ok) {
-    const others = admitted.error.status === 403 ? await gate.clustersOf(call, clusters) : [];
-    const labels = new URLSearchParams(others.map(({ id, labelInRoles }) => [id, labelInRoles]));
-    if (others.length > 0) response.setHeader(signInHeaders.clusters, labels.toString());
-    refuse(response, admitted.error);
-  } else if (request.method !== 'DELETE') {
+  if (!admitted.ok) return serveRefused({ gate, clusters }, call, admitted.error);
+  const { person, session, renewal, signOut } = admitted.value;
+  if (renewal !== undefined) response.setHeader('Set-Cookie', renewal);
+  if (request.method !== 'DELETE') {
     sockets.renew(admitted.value, call.cluster.id);
-    response.setHeader(signInHeaders.holder, digest(rightsKey(admitted.value.person)));
+    response.setHeader(signInHeaders.holder, digest(rightsKey(person)));
     end(response, 200, 'Signed in.');
-  } else if (admitted.value.signOut === undefined) end(response, 409, 'The service cannot end this kind of sign-in.');
+  } else if (signOut === undefined) end(response, 409, 'The service cannot end this kind of sign-in.');
   else {
-    response.setHeader('Set-Cookie', await admitted.value.signOut());
-    sockets.closeAllOf(admitted.value.session);
-    gate.log.signedOut(request, admitted.value.person);
+    response.setHeader('Set-Cookie', await signOut());
+    sockets.closeAllOf(session);
+    gate.log.signedOut(request, person.name);
     end(response, 200, 'Signed out.');
   }
+}
+
+async function serveRefused(
+  { gate, clusters }: Omit<SessionRouteDeps, 'sockets'>,
+  call: HttpCall,
+  refusal: HttpRefusal,
+): Promise<void> {
+  const { request, response } = call;
+  const { session, status } = refusal;
+  if (session !== undefined && request.method === 'DELETE') {
+    response.setHeader('Set-Cookie', await session.signOut());
+    gate.log.signedOut(request, session.name);
+    end(response, 200, 'Signed out.');
+    return;
+  }
+  const others = status === 403 ? await gate.clustersOf(call, clusters) : [];
+  const labels = new URLSearchParams(others.map(({ id, labelInRoles }) => [id, labelInRoles]));
+  if (others.length > 0) response.setHeader(signInHeaders.clusters, labels.toString());
+  if (session !== undefined) response.setHeader(signInHeaders.suspended, 'true');
+  refuse(response, refusal);
 }
 
 async function signIn(gate: Gate, call: HttpCall): Promise<void> {

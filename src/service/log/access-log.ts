@@ -1,7 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import type { BlockList } from 'node:net';
 import type { DurationMs } from '../../domain/base/time';
-import type { Person } from '../../domain/session/access/roles';
 import type { Result } from '../../lib/result';
 import { clientOf } from '../access/addresses';
 import type { Admission, HttpRefusal } from '../access/admission';
@@ -38,7 +37,7 @@ export class AccessLog {
     this.#say(request, grant.name, `signed in with ${proofs[grant.by]}`, { event: 'sign-in', subject });
   }
 
-  signedOut(request: IncomingMessage, { name }: Person): void {
+  signedOut(request: IncomingMessage, name: string): void {
     this.#say(request, name, 'signed out', { event: 'sign-out' });
   }
 

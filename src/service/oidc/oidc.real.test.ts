@@ -187,6 +187,16 @@ describe('a session', patient, () => {
     expect(await standing(headers)).toBe(200);
   });
 
+  it.each(['noRole', 'providerDown'])('can be ended while it is refused: %s', async (cause) => {
+    provider.people.set('ann', { groups: ['qa'] });
+    const headers = await signIn();
+    provider.behaviour.isDown = cause === 'providerDown';
+    skipped += confirmation.lasts;
+    expect(await standing(headers)).toBe(cause);
+    expect((await ask(headers, 'prod/session', 'DELETE')).status).toBe(200);
+    expect((await ask(headers, 'staging/session')).status).toBe(401);
+  });
+
   it('leaves no token in the log or readable in the state folder', async () => {
     await signIn();
     const browsers = join(service.stateFolder, 'access/browsers');

@@ -19,9 +19,17 @@ export interface SignInOffer {
   readonly name: string;
   /** The other clusters, in which they have one. */
   readonly clusters: readonly (readonly [id: string, label: string])[];
+  /** The browser is let in again by itself once the cause is gone, unless it signs out. */
+  readonly isSuspended: boolean;
 }
 
-const signInOffer = createStore<SignInOffer>(() => ({ methods: [], cause: null, name: '', clusters: [] }));
+const signInOffer = createStore<SignInOffer>(() => ({
+  methods: [],
+  cause: null,
+  name: '',
+  clusters: [],
+  isSuspended: false,
+}));
 
 export function useSignInOffer(): SignInOffer {
   return useStore(signInOffer);
@@ -36,6 +44,7 @@ export function noteSignInOffer(reply: Response): void {
   signInOffer.setState(({ methods }) => ({
     methods: listed === undefined ? methods : signInMethods.filter((method) => listed.includes(method)),
     cause,
+    isSuspended: reply.headers.has(signInHeaders.suspended),
     name: decodeURIComponent(reply.headers.get(signInHeaders.name) ?? ''),
     clusters: [...new URLSearchParams(reply.headers.get(signInHeaders.clusters) ?? '')],
   }));

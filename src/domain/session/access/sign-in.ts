@@ -32,6 +32,8 @@ export const signInHeaders = {
   name: 'Conclave-Name',
   /** The clusters in which they have one, as a query of `id=label`. */
   clusters: 'Conclave-Clusters',
+  /** Present if the browser is refused, but has a session that it can end. */
+  suspended: 'Conclave-Suspended',
   /** Of who is signed in. It changes with their name, role, account or scopes. */
   holder: 'Conclave-Holder',
 } as const;
