@@ -75,6 +75,8 @@ export function limitsOf({ role, account }: Rights): PageLimits {
 export const tenantLimits = {
   pages: 100,
   unreadBytes: 64 * MiB,
+  /** Of requests that have not arrived in full. */
+  arrivingBytes: 64 * MiB,
   requestRate: { burst: 2000, perSecond: 200 },
   /** Of the requests that are stored, or that outlast their response. */
   lastingRate: { burst: 200, perSecond: 0.5 },
@@ -86,4 +88,10 @@ export const tenantLimits = {
 export const repeatEvery: Readonly<Record<'least' | 'most', DurationMs>> = { least: 1000, most: 60_000 };
 
 /** The service's memory for messages, keys and objects that are on their way or listed (bytes). */
-export const contentLimits = { account: 80 * MiB, allTenants: 144 * MiB, service: 192 * MiB } as const;
+export const contentLimits = {
+  account: 80 * MiB,
+  allTenants: 144 * MiB,
+  service: 192 * MiB,
+  /** Tenants who hold `from` or more already leave so much of `allTenants` to the others. */
+  busy: { from: 16 * MiB, leaves: 32 * MiB },
+} as const;

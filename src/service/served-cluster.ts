@@ -6,6 +6,7 @@ import type { Person } from '../domain/session/access/roles';
 import type { ClusterTag, ListedCluster } from '../domain/session/installation/served-clusters';
 import { linkOver, type ClusterCalls, type Remote, type ServiceCalls } from './clusters/calls';
 import { unknownState, type ListedState } from './clusters/cluster-list';
+import { AccountSockets } from './http/account-sockets';
 import { lineOver, type PageLine } from './http/page-line';
 import { metricsOf, type ClusterMetrics } from './metrics/metrics';
 import type { ClusterConfig } from './settings';
@@ -35,7 +36,7 @@ export class ServedCluster implements ClusterTag {
   readonly calls: Remote<ClusterCalls>;
   readonly #fault: ServedClusterDeps['fault'];
   readonly #pages = new Map<number, PageLine>();
-  readonly #tenantSockets = new Map<AccountId, Set<WebSocket>>();
+  readonly #tenantSockets = new Map<AccountId, AccountSockets>();
   #lastPage = 0;
   #reported: { readonly state: ListedState; readonly at: number } | null = null;
 
@@ -92,8 +93,8 @@ export class ServedCluster implements ClusterTag {
     return line.close;
   }
 
-  #socketsOf(account: AccountId): Set<WebSocket> {
-    const sockets = this.#tenantSockets.get(account) ?? new Set();
+  #socketsOf(account: AccountId): AccountSockets {
+    const sockets = this.#tenantSockets.get(account) ?? new AccountSockets();
     this.#tenantSockets.set(account, sockets);
     return sockets;
   }

@@ -24,3 +24,13 @@ it('limits an account, then the tenants of all clusters, and keeps the rest for 
   expect(total[0]).toBe(0);
   expect(warn).toHaveBeenCalledOnce();
 });
+
+it('has room for a third and a fourth tenant while two take all that they get', () => {
+  const ledger = new ContentLedger(newContentTotal(), { warn: vi.fn() });
+  const read = (name: string) =>
+    ledger.lease({ account: accountId(name), isTenant: true, person: 'ann' }).grow(16 * 2 ** 20);
+  const granted = ['A', 'B', 'C', 'D'].map(
+    (name) => Array.from({ length: 10 }, () => read(name)).filter((refusal) => refusal === null).length,
+  );
+  expect(granted).toEqual([5, 2, 1, 1]);
+});

@@ -66,9 +66,10 @@ export class ContentLedger implements ContentBudget {
   }
 
   #refusalOf(key: string, isTenant: boolean, bytes: number): OverBudget | null {
-    if ((this.#held.get(key) ?? 0) + bytes > contentLimits.account)
-      return { kind: 'overBudget', of: 'account', limitBytes: contentLimits.account };
-    const limitBytes = isTenant ? contentLimits.allTenants : contentLimits.service;
+    const { account, allTenants, service, busy } = contentLimits;
+    const held = this.#held.get(key) ?? 0;
+    if (held + bytes > account) return { kind: 'overBudget', of: 'account', limitBytes: account };
+    const limitBytes = isTenant ? allTenants - (held >= busy.from ? busy.leaves : 0) : service;
     return Atomics.load(this.total, 0) + bytes > limitBytes ? { kind: 'overBudget', of: 'service', limitBytes } : null;
   }
 

@@ -1,6 +1,7 @@
 import type { WebSocket } from 'ws';
-import { limitsOf, tenantLimits } from '../../contract/limits';
+import { limitsOf } from '../../contract/limits';
 import type { Person } from '../../domain/session/access/roles';
+import type { AccountSockets } from './account-sockets';
 
 /** While more than this waits to be sent (bytes), messages that are repeated every second are left out. */
 const maxBacklog = 64 * 1024;
@@ -23,11 +24,11 @@ export function lineOver(
   socket: WebSocket,
   person: Person,
   { receive, end }: Listener,
-  ofAccount?: Set<WebSocket>,
+  ofAccount?: AccountSockets,
 ): PageLine {
   let untaken = 0;
   ofAccount?.add(socket);
-  socket.on('close', end).on('close', () => ofAccount?.delete(socket));
+  socket.on('close', end);
   socket.on('message', (data) => {
     if (socket.readyState !== socket.OPEN) return;
     untaken += 1;
@@ -43,18 +44,11 @@ export function lineOver(
       if (socket.readyState !== socket.OPEN || (isRepeated && socket.bufferedAmount > maxBacklog)) return;
       if (socket.bufferedAmount > limitsOf(person).unreadBytes) socket.terminate();
       else socket.send(data);
-      if (ofAccount && socket.bufferedAmount > maxBacklog) shedSlowest([...ofAccount]);
+      if (socket.bufferedAmount > maxBacklog) ofAccount?.shedUnread();
     },
     close(code, reason) {
       socket.close(code, reason);
       end();
     },
   };
-}
-
-/** A tenant can open more pages, so the limit is for all of them together. */
-function shedSlowest(sockets: readonly WebSocket[]): void {
-  const open = sockets.filter((socket) => socket.readyState === socket.OPEN);
-  if (open.reduce((sum, { bufferedAmount }) => sum + bufferedAmount, 0) > tenantLimits.unreadBytes)
-    open.toSorted((one, other) => other.bufferedAmount - one.bufferedAmount)[0]?.terminate();
 }

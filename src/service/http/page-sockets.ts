@@ -19,6 +19,8 @@ const pingEvery: DurationMs = 30_000;
 const readmitEvery: DurationMs = 1000;
 /** A page that does not confirm the close is cut off (ms). */
 const closeTimeout: DurationMs = 500;
+/** Of an unpacked request. Each page keeps one (bytes). */
+const largestChunk = 64 * 1024;
 const maxPages = 2000;
 /** So that one person cannot take them all. */
 const maxPagesOfPerson = 200;
@@ -132,7 +134,9 @@ export class PageSockets {
 }
 
 function socketServer(maxPayload: number): WebSocketServer {
-  const perMessageDeflate = { zlibDeflateOptions: { level: 1 } };
+  // Each chunk takes a turn of the event loop, while the requests of other pages queue.
+  const chunkSize = Math.min(maxPayload / 4, largestChunk);
+  const perMessageDeflate = { zlibDeflateOptions: { level: 1 }, zlibInflateOptions: { chunkSize } };
   // By default the first is sent back, which may be a token.
   const handleProtocols = (offered: Set<string>) => offered.has(frameProtocol) && frameProtocol;
   return new WebSocketServer({ noServer: true, clientTracking: false, maxPayload, perMessageDeflate, handleProtocols });
