@@ -10,7 +10,7 @@ import { backupJob } from './backup';
 import { leaseFor, memoryFor, overContentLink } from './content-access';
 import { downloadJob } from './download';
 import { Jobs, type JobStarter } from './jobs';
-import { keysJob } from './keys';
+import { keysJob } from './keys-job';
 import { publishMany, seriesWindow } from './publish';
 import { restoreJob } from './restore';
 import { batchBytes } from './scan-forward';
