@@ -158,5 +158,6 @@ for (const user of ['', 'sys'])
     await expect.poll(restarted.output, patient).toContain('"code":"metaNoQuorum"');
     await expect(responding(page)).toHaveCount(1, patient);
     await expect(page.getByTestId('answered')).toContainText('1/3 responding');
+    await expect(page.getByRole('main')).toContainText('No server reports the names of the others');
     await look(page, `chart-no-quorum${user}`);
   });

@@ -1,4 +1,5 @@
 import type { RoundModel } from '../../domain/cluster/model/cluster-model';
+import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
 import type { Undecodable } from '../../domain/replies/observation';
 import { useCluster } from '../../state/cluster/use-rows';
 import { useStaleness } from '../../state/engine/use-engine-state';
@@ -9,7 +10,6 @@ import { Chip } from '../../ui/chip';
 import { Tooltip } from '../../ui/tooltip';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
-import { expectedServers } from './expected-servers';
 import { recentUndecodable } from './undecodable-replies';
 
 /** Maximum number of undecodable responses listed in detail. */
@@ -26,10 +26,10 @@ export function RespondingServers() {
   const cluster = useCluster();
   const staleness = useStaleness();
   const round = latest(cluster?.rounds ?? []);
-  if (round === null) return null;
-  const unread = recentUndecodable(cluster?.rounds ?? [], round.endedAt);
+  if (cluster === null || round === null) return null;
+  const unread = recentUndecodable(cluster.rounds, round.endedAt);
   const have = round.answered.length + round.late.length;
-  const expected = expectedServers(round, cluster?.metas ?? []);
+  const expected = Math.max(round.expected, have + round.unresponsive.length + countUnnamedServers(cluster));
   const all = round.unresponsive.length === 0 && have >= expected;
   const unknown = staleness !== null || round.interrupted;
   const late = unknown ? [] : round.late;

@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
+import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
 import { reportDocument } from '../../text/report/report-document';
 import { incidentFor } from '../guard/conceal';
 import { reportOfView } from '../report/report-of-view';
@@ -142,8 +143,8 @@ function matches(key: StreamKey, query: { account?: string | undefined; stream?:
   return (query.account ?? account) === account && (query.stream ?? name) === name;
 }
 
-function hasAllServers({ link, summary }: ClusterModel): boolean {
-  return link === 'live' && summary.unnamedPeers.length === 0 && summary.listing?.hasAllServers !== false;
+function hasAllServers({ link, metas, summary }: ClusterModel): boolean {
+  return link === 'live' && countUnnamedServers({ link, metas }) === 0 && summary.listing?.hasAllServers !== false;
 }
 
 function hasAllStreams({ link, summary: { reading, unseenAccounts, listing } }: ClusterModel): boolean {

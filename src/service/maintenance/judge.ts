@@ -15,6 +15,7 @@ import { serverName, streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { ConsumerModel, ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isInService } from '../../domain/cluster/model/presence';
 import { reachableAmong } from '../../domain/cluster/model/reachable';
+import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
 import { isBulk, phaseOfRun, type Run } from '../../domain/runs/run';
 import { levelOf } from '../../domain/session/access/levels';
 import { isReadOnlyUser } from '../../domain/session/access/rights';
@@ -62,7 +63,7 @@ export function sceneOf(
   const server = model.servers.get(serverName(name));
   if (server === undefined) {
     const reason = `No server named ${literal(name)} is responding or listed in the meta group.`;
-    return err(model.summary.unnamedPeers.length > 0 ? waiting(reason) : refused(reason));
+    return err(countUnnamedServers(model) > 0 ? waiting(reason) : refused(reason));
   }
   if (model.summary.alone.includes(server.name))
     return err(refused(`${literal(name)} is a standalone server, so no other can take over from it.`));

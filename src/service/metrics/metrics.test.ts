@@ -33,6 +33,15 @@ describe('the metrics', () => {
     expect(lines.join()).not.toContain('ORDERS');
   });
 
+  it.each([
+    ['one that the others know only by id', three.killAndForget('n3'), 1],
+    ['two after a start without quorum', three.killAndForget('n2', 'n3').withMetaLeader(null), 2],
+  ])('count missing servers without a name: %s', (_, cluster, missing) => {
+    expect(samplesOf(new Watch().keep(cluster, 20_000))).toContain(
+      `conclave_servers{state="not_responding"} ${missing}`,
+    );
+  });
+
   it('count a late server as up', () => {
     const lines = samplesOf(new Watch().keep(three, 10_000).keep(three.kill('n3'), 2000));
     expect(lines).toContain('conclave_server_up{server="n3"} 1');

@@ -3,6 +3,7 @@ import { isIntended, isProblem, leadFinding, type Incident } from '../../domain/
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import type { StreamHealth } from '../../domain/cluster/model/health';
 import { isInLameDuck, isResponding } from '../../domain/cluster/model/presence';
+import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
 import type { Situation } from '../webhook/announcer';
 import type { Webhook } from '../webhook/webhook';
 
@@ -87,7 +88,7 @@ export function metricsOf({ view, webhook, isStateFailing, now, ofAssets }: Metr
   ];
 }
 
-function clusterMetrics({ servers, metas, streams, summary }: ClusterModel): readonly Metric[] {
+function clusterMetrics({ link, servers, metas, streams, summary }: ClusterModel): readonly Metric[] {
   const all = [...servers.values()];
   const known = all.filter(({ presence }) => presence.kind !== 'unknown').slice(0, maxNamed);
   const groups = [...metas.values()].slice(0, maxNamed);
@@ -95,6 +96,7 @@ function clusterMetrics({ servers, metas, streams, summary }: ClusterModel): rea
     if (isResponding(presence)) return isInLameDuck(presence) ? 'lame_duck' : 'responding';
     return presence.kind === 'unknown' ? 'unknown' : 'not_responding';
   });
+  const unnamed = Array.from({ length: countUnnamedServers({ link, metas }) }, () => 'not_responding');
   const states =
     summary.reading === null && summary.listing?.isListed !== false
       ? [...streams.values()].map(({ health }) => streamStates[health])
@@ -103,7 +105,7 @@ function clusterMetrics({ servers, metas, streams, summary }: ClusterModel): rea
     metric(
       'servers',
       'Servers by state.',
-      countEach('state', ['responding', 'lame_duck', 'not_responding', 'unknown'], serverStates),
+      countEach('state', ['responding', 'lame_duck', 'not_responding', 'unknown'], [...serverStates, ...unnamed]),
     ),
     metric(
       'server_up',

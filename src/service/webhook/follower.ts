@@ -5,6 +5,7 @@ import { isLasting } from '../../domain/cluster/diagnosis/lasting';
 import { serverDownId } from '../../domain/cluster/diagnosis/subjects';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import { isInService } from '../../domain/cluster/model/presence';
+import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
 import { isAboutConnection, isSame, partsOf, type Announcement } from './announcement';
 import { isoTime, messageOf, type WebhookMessage } from './message';
 import type { OpenFindings } from './open-findings';
@@ -109,7 +110,7 @@ function canBeJudged({ servers, streams }: Announcement, model: ClusterModel): b
   if (model.link !== 'live' || !model.rounds.get('liveness')?.answered.length) return false;
   const listed = [...model.servers.values()].filter(({ name }) => servers.includes(name));
   // A server that is not listed has been removed, unless it is one of the peers without a name.
-  if (listed.length < servers.length && model.summary.unnamedPeers.length > 0) return false;
+  if (listed.length < servers.length && countUnnamedServers(model) > 0) return false;
   if (!listed.every(({ presence }) => isInService(presence))) return false;
   if (streams.length === 0) return true;
   for (const { key, health } of model.streams.values())

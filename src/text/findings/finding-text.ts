@@ -94,6 +94,8 @@ function messageOf({ code, values }: Pick<Finding, 'code' | 'values'>, part: key
   if ((code === 'storageFull' || code === 'memoryStoreFull') && 'isRejecting' in values && part === 'title')
     return `findings-servers:${code}.rejecting`;
   if (part === 'evidence' && 'verifiedAt' in values) return 'verify:evidence';
+  if (part === 'evidence' && (code === 'metaNoQuorum' || code === 'metaOneShort') && isEmptyList(values['servers']))
+    return 'findings-meta:missingUnnamed';
   if (isIn(serverCodes, code)) return `findings-servers:${code}.${part}`;
   if (isIn(expectedCodes, code)) return `findings-expected:${code}.${part}`;
   if (isIn(metaCodes, code)) return `findings-meta:${code}.${part}`;
@@ -102,6 +104,10 @@ function messageOf({ code, values }: Pick<Finding, 'code' | 'values'>, part: key
   if (isIn(accountCodes, code)) return `findings-accounts:${code}.${part}`;
   if ('lost' in values && code !== 'consumerMissed') return `findings-work:provenLoss.${part}`;
   return `findings-work:${code}.${part}`;
+}
+
+function isEmptyList(value: FindingValue | undefined): boolean {
+  return Array.isArray(value) && value.length === 0;
 }
 
 function isIn<Code extends FindingCode>(codes: readonly Code[], code: FindingCode): code is Code {

@@ -2,6 +2,7 @@ import { err, ok, type Result } from '../../../lib/result';
 import { consumerKey, type ConsumerName, type StreamKey } from '../../base/ids';
 import { isSystemMade } from '../../base/system-streams';
 import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { countUnnamedServers } from '../../cluster/model/unnamed-servers';
 import { newConsumerEntry, newEntry, type ExpectedList, type Signature } from './expected-list';
 import { absentServer, isReading, unreadStreams } from './knowledge';
 
@@ -12,7 +13,7 @@ export type ListEdit =
   | { readonly kind: 'keep' | 'drop'; readonly stream: StreamKey; readonly consumer: ConsumerName | null };
 
 export type EditRefusal =
-  | { readonly reason: 'notLive' | 'reading' | 'noList' | 'notStored' | 'notAvailable' }
+  | { readonly reason: 'notLive' | 'reading' | 'peersAway' | 'noList' | 'notStored' | 'notAvailable' }
   | { readonly reason: 'serverAway' | 'unread'; readonly name: string };
 
 /** Servers create their own streams and consumers again when they need them. */
@@ -59,6 +60,7 @@ export function editList(
 function saveAll(model: ClusterModel, saved: Signature): Result<ExpectedList, EditRefusal> {
   const away = absentServer(model);
   if (away !== null) return err({ reason: 'serverAway', name: away });
+  if (countUnnamedServers(model) > 0) return err({ reason: 'peersAway' });
   if (isReading(model)) return err({ reason: 'reading' });
   const unread = unreadStreams(model).find(isListableStream);
   if (unread) return err({ reason: 'unread', name: `${unread.accountName} / ${unread.name}` });

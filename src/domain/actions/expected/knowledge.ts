@@ -1,14 +1,13 @@
-import { serverName, streamPlace, type ServerName, type StreamKey } from '../../base/ids';
+import { streamPlace, type ServerName, type StreamKey } from '../../base/ids';
 import { startupGracePeriod } from '../../cluster/assembly/forget';
 import type { ClusterModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { countUnnamedServers } from '../../cluster/model/unnamed-servers';
 
 const storing = ({ servers }: ClusterModel) => [...servers.values()].filter(({ jetstream }) => jetstream !== false);
 
 /** A server that may hold streams and is not responding. */
 export function absentServer(model: ClusterModel): ServerName | null {
-  const peer = model.summary.unnamedPeers[0];
-  const server = storing(model).find(({ presence }) => presence.kind !== 'answering');
-  return server?.name ?? (peer === undefined ? null : serverName(peer));
+  return storing(model).find(({ presence }) => presence.kind !== 'answering')?.name ?? null;
 }
 
 /** Whether a responding server has streams that it has not reported yet. */
@@ -57,7 +56,7 @@ export class Knowledge {
       [...responding, ...(model.summary.listing ? [model.summary.listing] : [])].map(({ domain }) => domain),
     );
     this.#isRead = !isReading(model);
-    this.#isWhole = absentServer(model) === null;
+    this.#isWhole = absentServer(model) === null && countUnnamedServers(model) === 0;
   }
 
   /** Whether the model would have this stream if it existed. */

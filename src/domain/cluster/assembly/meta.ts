@@ -61,6 +61,9 @@ export function metaPeerNames(records: readonly MetaRecord[], peerNames: PeerNam
 
 /** Whether there is a peer of unknown name. It is not responding and may hold anything. */
 export function hasUnnamedPeer(records: readonly MetaRecord[], peerNames: PeerNames): boolean {
+  // Without a leader, a server may tell the size of the group and list no peers.
+  const named = metaPeerNames(records, peerNames).size;
+  if (latestLeaderRecord(records) === null && records.some(({ meta }) => meta.size > named)) return true;
   return authoritativeRecords(records).some(({ meta }) =>
     meta.replicas?.some((row) => nameOf(row, peerNames) === null),
   );

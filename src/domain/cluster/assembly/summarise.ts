@@ -9,6 +9,7 @@ import { sumOverServers } from '../model/server-sum';
 import { standaloneServers } from '../model/standalone-servers';
 import type { Summary } from '../model/summary';
 import type { ServerTally, StreamTally } from '../model/tally';
+import { countUnnamedServers } from '../model/unnamed-servers';
 import { metaVote } from '../model/votes';
 
 type SummaryInput = Pick<ClusterModel, 'link' | 'servers' | 'metas' | 'accounts'> &
@@ -63,7 +64,7 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
  * may hold it too.
  */
 function isStranded({ replicas, domain }: StreamModel, parts: SummaryInput): boolean {
-  if (replicas.length === 0) return unnamedPeersIn(parts).length === 0 && !isMetaHidden(parts, domain);
+  if (replicas.length === 0) return countUnnamedServers(parts) === 0 && !isMetaHidden(parts, domain);
   return replicas.every(({ server }) => server !== null && parts.servers.has(server));
 }
 

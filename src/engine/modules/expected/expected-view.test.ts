@@ -132,6 +132,15 @@ describe('saving', () => {
     expect(visit.view.status).toEqual({ kind: 'none' });
   });
 
+  it('is refused, and nothing counts as missing, after a start without quorum', async () => {
+    const alone = servers.killAndForget('n1', 'n2').withMetaLeader(null);
+    for (const cluster of [alone, alone.withStream('OTHER', ['n3'], { config: true })]) {
+      const visit = await (await saved(whole)).restart().see(cluster);
+      expect(Object.values(visit.states)).not.toContain('missing');
+      expect(await visit.edit({ kind: 'save' })).toEqual({ reason: 'peersAway' });
+    }
+  });
+
   it('leaves out a durable consumer that the server removes when it is inactive', async () => {
     const visit = await saved(having(billing({ inactive_threshold: 60e9 })));
     expect((await visit.see(having())).states).toEqual({ stream: 'matching' });

@@ -1,4 +1,5 @@
 import type { MetaGroup, ServerModel } from '../../../domain/cluster/model/cluster-model';
+import { countUnnamedServers } from '../../../domain/cluster/model/unnamed-servers';
 import { useServers } from '../../../state/cluster/use-rows';
 import { formatCount } from '../../../text/format';
 import { literal } from '../../../text/literal';
@@ -7,14 +8,15 @@ import { useTranslation, type Translate } from '../../../ui/translate';
 import { ServerList } from '../server-list';
 import { PageLayout, type WallPageProps } from './page-layout';
 
-export function ServersPage({ cluster: { metas, summary } }: WallPageProps) {
+export function ServersPage({ cluster }: WallPageProps) {
   const { t } = useTranslation();
   const responding = useServers().rows.filter(({ presence }) => presence.kind === 'answering').length;
-  const groups = metas.toSorted((a, b) => Number(a.mark === 'ok') - Number(b.mark === 'ok'));
+  const servers = cluster.summary.servers + countUnnamedServers(cluster);
+  const groups = cluster.metas.toSorted((a, b) => Number(a.mark === 'ok') - Number(b.mark === 'ok'));
   return (
     <PageLayout
       page="servers"
-      sentence={t('wall:servers.responding', { responding, servers: summary.servers })}
+      sentence={t('wall:servers.responding', { responding, servers })}
       detail={joinSentences(groups.map((meta) => metaSentence(t, meta)))}
     >
       <ServerList className="flex-1" describe={(server) => ({ note: roleOf(t, server), value: loadOf(t, server) })} />

@@ -31,6 +31,8 @@ export default {
     confirm: 'Replace the list',
   },
   refused: {
+    peersAway:
+      'Not all peers of the meta group are responding, so streams and consumers could be left out. Save when they are back.',
     title: 'The list was not changed',
     notLive: 'Conclave is not connected to the cluster.',
     reading: 'Conclave is still reading streams and consumers. Try again in a moment.',

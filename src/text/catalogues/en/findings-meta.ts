@@ -168,4 +168,6 @@ export default {
       'Check whether the leaf node is running.\nSearch its log for connection, TLS and authorization errors.\nIf it was retired, mute this problem until Conclave stops expecting it, by default after a day.',
     avoid: 'Do not delete the mirrors and sources that depend on it: they catch up when it is back.',
   },
+  missingUnnamed:
+    '{{have}}/{{of}} peers up, {{need}} needed. No server reports the names of the others: compare Servers with the routes in your configuration.',
 } as const;

@@ -26,6 +26,7 @@ export default {
     confirm: '替换列表',
   },
   refused: {
+    peersAway: '元数据组的部分对等节点无响应，流和消费者可能被遗漏。请在它们恢复后保存。',
     title: '列表未更改',
     notLive: 'Conclave 未连接到集群。',
     reading: 'Conclave 仍在读取流和消费者。请稍后重试。',
