@@ -1,10 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { AckPolicy } from 'nats.ws';
 import { startCluster, type Cluster, type ClusterOptions } from '../../scripts/cluster/cluster.mjs';
 import { Relay } from '../../scripts/cluster/relay.mjs';
 import type { LineSpeed } from '../../scripts/cluster/slow-line.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import type { FetchResult } from '../../src/domain/account/queries/consume';
 import type { Incident } from '../../src/domain/cluster/diagnosis/incident';
 import type { ServerModel } from '../../src/domain/cluster/model/cluster-model';
 import { isLate, isNotResponding } from '../../src/domain/cluster/model/presence';
@@ -108,3 +110,26 @@ for (const [name, which] of Object.entries({ n1: 'the connected server', n2: 'an
       await cluster.thaw(name);
     });
   });
+
+test('a fetch over a round trip of 600 ms ends before its own messages are redelivered', async () => {
+  const cluster = await start();
+  await createStream(cluster, { name: 'WORK', subjects: ['work'], num_replicas: 3 });
+  const app = await connectAs(cluster, 'app');
+  afterServices(() => app.close());
+  const { consumers } = await app.jetstreamManager();
+  await consumers.add('WORK', { durable_name: 'reader', ack_policy: AckPolicy.Explicit, ack_wait: 10e9 });
+  for (let count = 0; count < 100; count += 1) await app.jetstream().publish('work');
+  const relay = slowRelay(cluster.server('n1').clientPort, { roundTripMs: 600 });
+  const service = await startService({ urls: [`nats://127.0.0.1:${await relay.port}`], login: cluster.logins.app });
+  const headers = await signIn(service, service.address);
+  const page = await visit(service, headers, await buildOf(service, headers));
+  await page.watch('consumers', { stream: '\nAPP\nWORK' });
+  await expect.poll(() => page.rows('consumers').length).toBeGreaterThan(0);
+  const args = { consumer: '\nAPP\nWORK\nreader', batch: 100, wait: 1000, group: null };
+  const { deliveries, end } = await page.value<FetchResult>('accountQuery', { name: 'fetchNext', args });
+  expect(await consumers.info('WORK', 'reader')).toMatchObject({
+    num_ack_pending: deliveries.length,
+    num_redelivered: 0,
+  });
+  expect(end).toBe('limitReached');
+});

@@ -24,6 +24,9 @@ import { batchBytes } from './scan-forward';
 /** The consumer leader confirms within about 10 ms (ms). */
 const settleDeadline: DurationMs = 5000;
 
+/** On a slow link, further pulls would use up the ack wait of the first messages before anyone sees them (ms). */
+const overtime: DurationMs = 3000;
+
 /**
  * Use the last header of this name: the server appends its headers after the publisher's.
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/consumer.go#L5371
@@ -87,7 +90,8 @@ async function pullInSteps(
     if (end.kind !== 'complete' || deliveries.length === batch) return ok({ deliveries, pin, ...ended });
     const sizes = messages.map(({ body, headers }) => body.length + (headers?.join().length ?? 0));
     room -= sizes.reduce((sum, size) => sum + size);
-    if (room <= Math.max(...sizes)) return ok({ deliveries, pin, end: 'byteLimit', text: '' });
+    if (room <= Math.max(...sizes) || clock.now() > until + overtime)
+      return ok({ deliveries, pin, end: 'limitReached', text: '' });
   }
 }
 

@@ -136,7 +136,7 @@ function describeFetchOutcome(t: Translate, outcome: FetchOutcome): string {
     case 'complete':
     case 'empty':
     case 'expired':
-    case 'byteLimit':
+    case 'limitReached':
       // i18next uses the `_zero` form for a count of 0 if there is one.
       return t(`client:fetch.end.${end}`, { count });
     case 'refused':

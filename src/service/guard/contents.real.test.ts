@@ -34,7 +34,7 @@ it('keeps large contents within their limits, and off the monitoring connection'
     const result = valueOf(
       await ask('fetchNext', { consumer: `${stream}\n${name}`, batch: 100, wait: 5000, group: null }),
     );
-    expect([(result as FetchResult).deliveries.length, (result as FetchResult).end]).toEqual([4, 'byteLimit']);
+    expect([(result as FetchResult).deliveries.length, (result as FetchResult).end]).toEqual([4, 'limitReached']);
     expect(await manager.consumers.info('KV_b', name)).toMatchObject({ num_ack_pending: 4, num_redelivered: 0 });
   }
   const history = valueOf(await ask('keyHistory', { stream, key: 'large' })) as KeyEntry[];

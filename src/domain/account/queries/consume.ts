@@ -71,7 +71,7 @@ export type FetchEnd =
   /** The wait timed out. */
   | 'expired'
   /** Another such message would make the batch too large. */
-  | 'byteLimit'
+  | 'limitReached'
   | 'consumerDeleted'
   /** The consumer's leader changed or was lost: fetch again. */
   | 'leaderChanged'

@@ -217,8 +217,8 @@ export default {
       expired_zero: 'No messages arrived before the wait ended.',
       expired_one: 'Received {{count}} message before the wait ended.',
       expired_other: 'Received {{count}} messages before the wait ended.',
-      byteLimit_one: 'Received {{count}} message, which fills one fetch. Fetch again for more.',
-      byteLimit_other: 'Received {{count}} messages, which fill one fetch. Fetch again for more.',
+      limitReached_one: 'Received {{count}} message, which fills one fetch. Fetch again for more.',
+      limitReached_other: 'Received {{count}} messages, which fill one fetch. Fetch again for more.',
       consumerDeleted: 'The consumer was deleted during the fetch.',
       leaderChanged: 'The consumer’s leader changed. Fetch again.',
       ackPendingFull:

@@ -201,7 +201,7 @@ export default {
       empty_other: '已收到 {{count}} 条消息，当前没有更多消息。',
       expired_zero: '等待结束前未收到消息。',
       expired_other: '等待结束前收到 {{count}} 条消息。',
-      byteLimit_other: '已收到 {{count}} 条消息，达到单次拉取的字节上限。再次拉取可获得更多。',
+      limitReached_other: '已收到 {{count}} 条消息，达到单次拉取的上限。再次拉取可获得更多。',
       consumerDeleted: '消费者在拉取期间被删除。',
       leaderChanged: '消费者的领导者已变更，请重新拉取。',
       ackPendingFull: '消费者的待确认消息数已达上限（max_ack_pending）。请先确认部分消息。',
