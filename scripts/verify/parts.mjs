@@ -17,10 +17,27 @@ import { root } from '../setup/run.mjs';
 /** @param {...string} files @returns {Run} */
 const units = (...files) => ({ runner: 'vitest', args: ['--project=unit', ...files], needs: [] });
 
+/** @param {string} folder */
+const filesIn = (folder) =>
+  readdirSync(`${root}/${folder}`, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`);
+
 const filesWithProperties = () =>
-  readdirSync(`${root}/src`, { recursive: true, encoding: 'utf8' })
-    .map((file) => `src/${file}`)
-    .filter((file) => /\.test\.tsx?$/.test(file) && readFileSync(`${root}/${file}`, 'utf8').includes("/property';"));
+  filesIn('src').filter(
+    (file) => /\.test\.tsx?$/.test(file) && readFileSync(`${root}/${file}`, 'utf8').includes("/property';"),
+  );
+
+/** Long tests on real servers that are parts of their own. */
+const apart = {
+  levels: 'src/testing/levels',
+  recipes: 'src/testing/recipes',
+  replicas: 'src/testing/verification',
+  fleet: 'src/engine/large-account',
+};
+
+const otherRealTests = () =>
+  ['src', 'scripts']
+    .flatMap(filesIn)
+    .filter((file) => file.includes('.real.test.') && !Object.values(apart).some((own) => file.startsWith(own)));
 
 /** @param {string} project of `vitest.config.ts` @param {...string} files @returns {Run} */
 const onServers = (project, ...files) => ({
@@ -64,7 +81,7 @@ export const parts = {
   },
   'matrix/servers': {
     what: 'The tests on real servers, with their older release lines and all their cases',
-    ...onServers('real'),
+    ...onServers('real', ...otherRealTests()),
   },
   'matrix/page': {
     what: 'The browser tests tagged @matrix: themes, states and sizes',
@@ -80,11 +97,11 @@ export const parts = {
   },
   'levels/truth': {
     what: 'One cluster at all levels of access: equal numbers, four faults, and 3,000 streams within the budget',
-    ...onServers('real', 'src/testing/levels', '--no-file-parallelism'),
+    ...onServers('real', apart.levels, '--no-file-parallelism'),
   },
   'levels/recipes': {
     what: 'Each configuration that adds a system user keeps the clients and the streams (needs Go, for nsc)',
-    ...onServers('real', 'src/testing/recipes'),
+    ...onServers('real', apart.recipes),
   },
   'slow-links': {
     what: 'Five minutes each of a distant leaf node, a slow link and short freezes: no server down, no incident',
@@ -138,11 +155,11 @@ export const parts = {
   },
   replicas: {
     what: 'Verifying replicas: damaged files are found, located and repaired, and busy healthy streams are equal',
-    ...onServers('real', 'src/testing/verification'),
+    ...onServers('real', apart.replicas),
   },
   fleet: {
     what: 'An account with 10,400 consumers: read at each level of access, one followed on screen, one acted on',
-    ...onServers('real', 'src/engine/large-account'),
+    ...onServers('real', apart.fleet),
   },
   maintenance: {
     what: 'Restarts through the pages under traffic: no message lost or doubled, no long pause, no webhook message',
