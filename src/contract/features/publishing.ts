@@ -23,7 +23,7 @@ import { operation, typed } from '../declare';
 const writing = ofAccount('operator', 'publish');
 const headers = v.array(v.tuple([v.string(), v.string()]));
 export const publishedHeaders = limited(headers, (rights, lines) => !isRollup(lines) || mayRun(rights, 'streamPurge'));
-const ordinaryEnds: readonly FetchEnd[] = ['complete', 'empty', 'expired'];
+const ordinaryEnds: readonly FetchEnd[] = ['complete', 'empty', 'expired', 'limitReached'];
 const verdicts = { acknowledge: 'ack', negative: 'nak', terminate: 'term', inProgress: 'ackProgress' } as const;
 
 export const publishingContract = {

@@ -70,7 +70,7 @@ export type FetchEnd =
   | 'empty'
   /** The wait timed out. */
   | 'expired'
-  /** Another such message would make the batch too large. */
+  /** Another such message would make the batch too large, or the fetch too slow. */
   | 'limitReached'
   | 'consumerDeleted'
   /** The consumer's leader changed or was lost: fetch again. */
