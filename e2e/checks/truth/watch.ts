@@ -120,7 +120,8 @@ function hidden({ lost }: Facts, said: readonly MarkEntry[], span: ScoringWindow
       at,
       value: values['data-state'] === 'unknown' ? Number.POSITIVE_INFINITY : Number(values['data-unreachable']),
     }));
-  const changes = [...new Set([...counts, ...lost].map(({ at }) => at))].sort((a, b) => a - b);
+  // Before it is open, the overview hides nothing.
+  const changes = [...new Set([...counts, ...lost].map(({ at }) => Math.max(at, counts[0]!.at)))].sort((a, b) => a - b);
   const words = changes.map((at) => {
     const isHidden = (valueAt(counts, at) ?? 0) < (valueAt(lost, at) ?? 0);
     return { at, value: { state: isHidden ? 'ok' : 'crit', leader: '' } };

@@ -77,8 +77,8 @@ it('names a new server as the possible replacement of a missing one', async () =
   const last = servers[2]!;
   last.process!.kill('SIGKILL');
   await once(last.process!, 'close');
-  await expect.poll(() => said('serverSilent')?.steps, long).toHaveLength(3);
+  await expect.poll(() => said('serverSilent')?.steps.at(-1), long).toContain('replace it');
   rmSync(`${last.place.dir}/jetstream`, { recursive: true });
   await last.start(configOf(last).replace('server_name: n3', 'server_name: n4'));
-  await expect.poll(() => said('serverSilent')?.steps[3], long).toContain('since it left: n4.');
+  await expect.poll(() => said('serverSilent')?.steps.at(-1), long).toContain('since it left: n4.');
 });
