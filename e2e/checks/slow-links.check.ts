@@ -132,5 +132,5 @@ test('a fetch over a round trip of 600 ms ends before its own messages are redel
     num_redelivered: 0,
   });
   expect(end).toBe('limitReached');
-  await expect.poll(service.output).toContain('INFO Ended: fetch');
+  await expect.poll(() => service.output()).toContain('INFO Ended: fetch');
 });

@@ -6,7 +6,7 @@ import {
   type StreamContent,
 } from '../domain/actions/commands/preflight';
 import { peersOf } from '../domain/actions/preconditions/group';
-import { subtract } from '../domain/base/count';
+import { subtract, type Count } from '../domain/base/count';
 import {
   consumerPlace,
   streamKey,
@@ -151,12 +151,17 @@ function otherConsumers(model: ClusterModel, key: ConsumerKey) {
 async function contentOf(deps: PipelineDeps, place: StreamAddress, filter: string | null): Queried<StreamContent> {
   const info = await requestStreamInfo(deps, place, streamInfoReply);
   if (!info.ok || filter === null) return info.ok ? { ok: true, value: info.value.content } : info;
-  const matching = await requestStreamInfo(deps, place, matchingReply, JSON.stringify({ subjects_filter: filter }));
+  const matching = await countMatching(deps, place, filter);
   if (!matching.ok) return matching;
   const first = await requestMessageHead(deps, place, JSON.stringify({ seq: 1, next_by_subj: filter }));
   if (!first.ok && !isRefusal(first.error, 'messageNotFound')) return first;
   const firstMatching = first.ok ? first.value.sequence : null;
   return { ok: true, value: { ...info.value.content, matching: matching.value, firstMatching } };
+}
+
+/** The messages that a purge by this filter would find. `null`: too many subjects to count. */
+export function countMatching(deps: PipelineDeps, place: StreamAddress, filter: string): Queried<Count | null> {
+  return requestStreamInfo(deps, place, matchingReply(filter), JSON.stringify({ subjects_filter: filter }));
 }
 
 /** Fetches one message, without its body, using `STREAM.MSG.GET`. */

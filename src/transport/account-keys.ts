@@ -1,7 +1,9 @@
 import type { JetStreamClient, KV, KvEntry, KvPutOptions, NatsConnection } from 'nats.ws';
 import { bucketOf } from '../domain/base/bucket-names';
+import type { Clock } from '../domain/base/clock';
 import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores';
+import { onAllDelivered } from './all-delivered';
 import { onAbort } from './listeners';
 import { MsgHdrsImpl } from './nats-library';
 import { tokens } from './subject';
@@ -9,6 +11,11 @@ import type { Transport } from './transport';
 
 /** One revision of a key, as returned by the client library. */
 export type StoredKey = Pick<KvEntry, 'key' | 'revision' | 'operation' | 'created' | 'length' | 'value'>;
+
+interface KeyReading {
+  readonly clock: Pick<Clock, 'after'>;
+  readonly signal: AbortSignal;
+}
 
 type KeyWriteOptions = Partial<KvPutOptions>;
 
@@ -77,19 +84,29 @@ export async function watchKeys(
   place: BucketAddress,
   filter: string,
   listener: { readonly key: (entry: StoredKey) => void; readonly complete: () => void },
-  signal: AbortSignal,
+  { clock, signal }: KeyReading,
 ): Promise<Result<null, StoreFault>> {
   let resumeFromRevision = 0;
   for (;;) {
     const { link } = transport;
     const watched = await withKeys(transport, place, 'read', async (keys) => {
-      const options = { key: standIn, headers_only: true, initializedFn: listener.complete, resumeFromRevision };
+      const filling = new AbortController();
+      const complete = () => {
+        filling.abort();
+        listener.complete();
+      };
+      const options = { key: standIn, headers_only: true, initializedFn: complete, resumeFromRevision };
       const view = await keys.matching(filter);
       const watch = await view.watch(options);
       onAbort(signal, () => watch.stop());
-      for await (const entry of watch) {
-        resumeFromRevision = entry.revision + 1;
-        listener.key(entry);
+      onAbort(filling.signal, onAllDelivered(watch, clock, complete));
+      try {
+        for await (const entry of watch) {
+          resumeFromRevision = entry.revision + 1;
+          listener.key(entry);
+        }
+      } finally {
+        filling.abort();
       }
       if (!signal.aborted) throw new Error('the watch ended');
       return null;
@@ -100,9 +117,21 @@ export async function watchKeys(
 }
 
 /** Calls `take` with all retained revisions of a key, oldest first. */
-export async function keyHistory(keys: BucketKeys, key: string, take: (entry: StoredKey) => void): Promise<void> {
+export async function keyHistory(
+  keys: BucketKeys,
+  key: string,
+  take: (entry: StoredKey) => void,
+  { clock, signal }: KeyReading,
+): Promise<void> {
   const view = await keys.matching(key);
-  for await (const entry of await view.history({ key: standIn })) take(entry);
+  const entries = await view.history({ key: standIn });
+  const stop = () => entries.stop();
+  const listeners = [onAbort(signal, stop), onAllDelivered(entries, clock, stop)];
+  try {
+    for await (const entry of entries) take(entry);
+  } finally {
+    for (const forget of listeners) forget();
+  }
 }
 
 /**

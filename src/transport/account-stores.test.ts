@@ -1,6 +1,7 @@
 import { createHash } from 'node:crypto';
 import { MsgHdrsImpl, NatsError } from 'nats.ws';
 import { describe, expect, it, vi } from 'vitest';
+import { fakeClock } from '../testing/fakes/fake-clock';
 import { FakeLink } from '../testing/fakes/fake-link';
 import { getObject } from './account-download';
 import { keyHistory, operationOf, withKeys, type StoredKey } from './account-keys';
@@ -122,9 +123,13 @@ describe('a key revision', () => {
         await Promise.resolve();
       },
     };
-    const { transport } = keysWorld({ history: () => Promise.resolve(keys.history()) });
+    const { transport } = keysWorld({
+      history: () => Promise.resolve(Object.assign(keys.history(), { getReceived: () => 0 })),
+    });
     const read: unknown[] = [];
-    await withKeys(transport, place, 'read', (bucket) => keyHistory(bucket, 'k', (entry) => read.push(entry)));
+    await withKeys(transport, place, 'read', (bucket) =>
+      keyHistory(bucket, 'k', (entry) => read.push(entry), { clock: fakeClock(), signal: never }),
+    );
     expect(read).toEqual(states);
   });
 });

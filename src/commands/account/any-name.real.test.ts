@@ -2,6 +2,7 @@ import '../../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { NatsConnection } from 'nats.ws';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
@@ -73,13 +74,20 @@ describeLines('2.10')('unusual names on nats-server %s', (line) => {
         const { revision } = await value('keyWrite', { stream, key, write: put });
         await value('keyWrite', { stream, key, write: { kind: 'delete', revision } });
         expect(await history(key), key).toEqual(['delete', 'put', 'put']);
-        await value('keyWrite', { stream, key, write: { kind: 'purge', revision: null } });
-        expect(await history(key), key).toEqual(['purge']);
 
         const job = await value('startJob', { kind: 'keys', args: { stream, filter: key } });
         const watched = await follow(value, job, ({ report }) => report.kind === 'keys' && report.changed.length > 0);
         expect(watched.report).toMatchObject({ changed: [{ key }] });
+        await follow(value, job, ({ report }) => report.kind === 'keys' && report.complete);
         await value('stopJob', job);
+
+        const rollup = { stream, subject: `$KV.${storage}.${key}`, headers: [['Nats-Rollup', 'sub']] } as const;
+        expect(await value('rollupPlan', rollup), key).toMatchObject({ messages: 3 });
+        await value('keyWrite', { stream, key, write: { kind: 'purge', revision: null } });
+        // The memory store of older servers purges the marker of `a*` too.
+        expect(await history(key), key).toBeOneOf(
+          line !== newestLine && storage === 'memory' ? [['purge'], []] : [['purge']],
+        );
       }
       for (const key of ['*', '>', 'x'.repeat(4000)]) {
         const purged = await ask('keyWrite', { stream, key, write: { kind: 'purge', revision: null } });

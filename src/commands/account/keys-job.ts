@@ -34,7 +34,12 @@ export function keysJob(
   const open = () => {
     const isLarge = (known?.state?.subjects ?? 0) > largeBucket;
     const after = isLarge ? lastInQueue.get(transport) : undefined;
-    const list = new WatchedKeys(bucket.value, filter, leaseFor(deps, page, { stream }), after);
+    const list = new WatchedKeys(
+      { ...bucket.value, clock: deps.clock },
+      filter,
+      leaseFor(deps, page, { stream }),
+      after,
+    );
     if (isLarge) lastInQueue.set(transport, list.filled);
     const forget = () => lists.get(id) === list && lists.delete(id);
     void list.ended.then(forget, forget);

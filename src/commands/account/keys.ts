@@ -10,15 +10,20 @@ import { clientFailure, ownBucket } from './own-connection';
 import { batchBytes } from './scan-forward';
 
 /** All revisions of a key that the bucket keeps, newest first. */
-export async function keyHistory(deps: PipelineDeps, { stream, key }: KeyArgs): Queried<readonly KeyEntry[]> {
+export async function keyHistory(
+  deps: PipelineDeps,
+  { stream, key }: KeyArgs,
+  signal: AbortSignal,
+): Queried<readonly KeyEntry[]> {
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
   const history = new BoundedHistory();
   const read = await withKeys(transport, place, 'read', (keys) =>
-    readHistory(keys, key, (entry) => history.add(entry)),
+    readHistory(keys, key, (entry) => history.add(entry), { clock: deps.clock, signal }),
   );
+  if (signal.aborted) return err({ kind: 'aborted' });
   return read.ok ? ok(history.entries.toReversed()) : err(clientFailure(read.error));
 }
 

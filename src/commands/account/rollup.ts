@@ -3,7 +3,8 @@ import { add, type Count } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
 import { readStreamConfig } from '../../domain/config/stream/wire';
 import { ok } from '../../lib/result';
-import { matchingReply, streamInfoReply } from '../../wire/ops/stream-info';
+import { streamInfoReply } from '../../wire/ops/stream-info';
+import { countMatching } from '../asset-preflight';
 import type { PipelineDeps } from '../deps';
 import { requestStreamInfo, type Queried } from './api-request';
 
@@ -18,7 +19,7 @@ export async function planRollup(deps: PipelineDeps, args: RollupArgs): Queried<
   const subjects = isTransformed ? null : rolledUpSubjects(args);
   let messages: Count = subjects === null ? of : 0;
   for (const filter of subjects ?? []) {
-    const matching = await requestStreamInfo(deps, place, matchingReply, JSON.stringify({ subjects_filter: filter }));
+    const matching = await countMatching(deps, place, filter);
     if (!matching.ok) return matching;
     messages = add(messages, matching.value ?? of);
   }

@@ -1,7 +1,9 @@
 import { maxKeys, type KeyOperation, type KeyRow, type KeysReport } from '../../domain/account/queries/buckets';
 import type { ContentLease, OverBudget } from '../../domain/account/queries/content-budget';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { Clock } from '../../domain/base/clock';
 import { serverMs } from '../../domain/base/time';
+import { patternMatches } from '../../domain/session/access/rights';
 import { ok } from '../../lib/result';
 import { operationOf, watchKeys, type StoredKey } from '../../transport/account-keys';
 import { onAbort } from '../../transport/listeners';
@@ -35,7 +37,7 @@ export class WatchedKeys {
   #refusal: OverBudget | null = null;
 
   constructor(
-    { transport, place }: OwnBucket,
+    { transport, place, clock }: OwnBucket & { readonly clock: Pick<Clock, 'after'> },
     filter: string,
     private readonly lease: ContentLease,
     after: Promise<void> = Promise.resolve(),
@@ -46,11 +48,17 @@ export class WatchedKeys {
       this.#onFilled();
       this.#changed();
     };
-    const listener = { key: (entry: StoredKey) => this.#take(entry), complete };
+    // For `a*`, older servers begin with `ab` too, but would not tell of its changes.
+    const key = (entry: StoredKey) => {
+      if (patternMatches(filter, entry.key.split('.'))) this.#take(entry);
+    };
+    const listener = { key, complete };
     const { signal } = this.#stop;
     this.ended = after
       .then(() =>
-        signal.aborted || !this.#hasRoom(watchBytes) ? ok(null) : watchKeys(transport, place, filter, listener, signal),
+        signal.aborted || !this.#hasRoom(watchBytes)
+          ? ok(null)
+          : watchKeys(transport, place, filter, listener, { clock, signal }),
       )
       .then((watched) => this.#refusal ?? (watched.ok ? null : clientFailure(watched.error)))
       .finally(() => {

@@ -36,7 +36,7 @@ describe('stream info from the leader', () => {
   });
 
   it('counts the messages matching a filter, unless its subjects do not fit in one reply', () => {
-    const filtered = (more: string) => matchingReply.read(bytes(`{"state":{${state}${more}}`));
+    const filtered = (more: string) => matchingReply('>').read(bytes(`{"state":{${state}${more}}`));
     expect(filtered(',"subjects":{"a":2,"b":1}}')).toEqual({ ok: true, value: 3 });
     expect(filtered('}')).toEqual({ ok: true, value: 0 });
     expect(filtered(',"subjects":{"a":2}},"total":200000,"offset":0,"limit":100000')).toEqual({
@@ -48,7 +48,7 @@ describe('stream info from the leader', () => {
 
   it('is not decoded from an error response', () => {
     const error = '{"error":{"code":404,"err_code":10059,"description":"stream not found"}}';
-    for (const family of [streamInfoReply, matchingReply, messageHeadReply, consumerInfoReply])
+    for (const family of [streamInfoReply, matchingReply('>'), messageHeadReply, consumerInfoReply])
       expect(family.read(bytes(error))).toMatchObject({ error: { kind: 'refused', refusal: { errorCode: 10059 } } });
   });
 });

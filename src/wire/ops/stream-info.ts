@@ -1,6 +1,7 @@
 import type { StreamContent } from '../../domain/actions/commands/preflight';
 import { add, type Count } from '../../domain/base/count';
 import type { StoredData } from '../../domain/config/stream/stored-data';
+import { patternMatches } from '../../domain/session/access/rights';
 import { counter, entries, field, fields, flag, optional, size, text, type ReplyFields } from '../decode';
 import { exact } from '../exact';
 import { apiFamily } from '../family';
@@ -44,12 +45,13 @@ export const streamInfoReply = apiFamily<StreamInfoResponse>('STREAM.INFO', (rep
 });
 
 /** Total messages on the subjects of a filtered reply. `null`: there are more subjects than fit in one reply. */
-export const matchingReply = apiFamily<Count | null>('STREAM.INFO', (reply) => {
-  const counts = optional(field(reply, 'state', fields), 'subjects', subjectCounts, []);
-  return isWhole(reply, counts.length) ? counts.reduce<Count>((sum, one) => add(sum, one), 0) : null;
-});
-
-const subjectCounts = entries((_subject, value) => counter(value));
+export const matchingReply = (filter: string) =>
+  apiFamily<Count | null>('STREAM.INFO', (reply) => {
+    // Older servers, such as 2.12, list `ab` for the filter `a*`, but do not purge it.
+    const matching = entries((subject, value) => (patternMatches(filter, subject.split('.')) ? counter(value) : 0));
+    const counts = optional(field(reply, 'state', fields), 'subjects', matching, []);
+    return isWhole(reply, counts.length) ? counts.reduce<Count>((sum, one) => add(sum, one), 0) : null;
+  });
 
 /**
  * `total` is reported when subjects are paged (2.9+). A page holds up to 100,000.
