@@ -108,7 +108,7 @@ async function createAgain(page: Page, row: string, name: string) {
   const entry = page.getByTestId('expected-row').filter({ has: page.getByText(row, { exact: true }) });
   await entry.getByRole('link', { name: 'Create again…' }).click(slowly);
   await page.getByRole('dialog').getByRole('button', { name: 'Create again…' }).click();
-  await page.getByRole('button', { name: `Create ${name.slice(0, 8)}` }).click();
+  await page.getByRole('button', { name: new RegExp(`^Create .*${name.slice(-7)}$`) }).click();
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', slowly);
   await page.keyboard.press('Escape');
   await expect(page.getByTestId('expected-details')).toHaveAttribute('data-state', 'matching', slowly);
