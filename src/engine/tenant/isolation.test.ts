@@ -168,9 +168,21 @@ const besideStrayAdvisories = neighbours.map((account): Example => [
   0,
 ]);
 
+/** A stream that is gone must be forgotten, also while a neighbour has one that has never had a leader. */
+const besideLeaderlessNeighbour: Example = [
+  [[], [{ kind: 'kill', server: 'n3' }]],
+  {
+    first: [{ ...firstStream(tenant), on: ['n2'] }],
+    steps: [[], [], [], [{ ...firstStream(tenant), on: ['n3'] }], [], [{ ...firstStream(tenant), on: ['n4', 'n2'] }]],
+  },
+  { first: [], steps: [[], [], [{ ...firstStream(neighbours[0]), on: ['n5', 'n3'] }]] },
+  { first: [], steps: [] },
+  0,
+];
+
 test.prop([serverHistory, tenantHistory, neighbourHistory, neighbourHistory, opening], {
   ...tries(40),
-  examples: [besideStartingNeighbour, ...besideStrayAdvisories],
+  examples: [besideStartingNeighbour, besideLeaderlessNeighbour, ...besideStrayAdvisories],
 })(
   'a tenant gets no name of others, and the same messages whatever its neighbours have and do',
   async (servers, ownHistory, others, different, opensAt) => {

@@ -98,7 +98,7 @@ export class Activity {
 
   #forgetDeleted(streams: ReadonlyMap<string, unknown>): void {
     const leaders = this.#leaders.streamElection;
-    if (leaders.size > streams.size) for (const key of leaders.keys()) if (!streams.has(key)) leaders.delete(key);
+    for (const key of leaders.keys()) if (!streams.has(key)) leaders.delete(key);
   }
 
   #election(

@@ -27,8 +27,8 @@ export class StreamChanges {
     }
     if (streams === previous?.streams) return;
     for (const [key, stream] of streams) if (stream !== previous?.streams.get(key)) this.#see(stream, now);
-    if (this.#known.size > streams.size)
-      for (const key of this.#known.keys()) if (!streams.has(key)) this.#known.delete(key);
+
+    for (const key of this.#known.keys()) if (!streams.has(key)) this.#known.delete(key);
   }
 
   #see(stream: StreamModel, at: LocalMs): void {
