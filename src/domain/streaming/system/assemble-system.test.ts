@@ -91,6 +91,15 @@ it.each<[string, Partial<StreamingFacts>, string]>([
     { monitors: [], heartbeats: [beat('a', 1000, 9900), beat('b', 9500, 9500)] },
     'twoActive: a active, b active',
   ],
+  [
+    'a standby on an external server that took over and crashed between two of its reports',
+    {
+      ...vacant,
+      monitors: [failing(b, 'unreachable')],
+      processes: [{ ...listed('10.0.0.2:4000', true), isEmbedded: false, at: at(9200) }],
+    },
+    'noServers: b gone',
+  ],
   ['two active servers', { monitors: [a, monitor('b', 'active')] }, 'twoActive: a active, b active'],
   ['a connection that has just been lost', { ...cutOff(9900), monitors: [] }, 'unknown: '],
   ['no connection', { ...cutOff(5000), monitors: [] }, 'noServers: '],

@@ -18,7 +18,7 @@ export function sightingsOf(facts: StreamingFacts, clusterId: string | null): re
     });
 
   let processes = (facts.processes ?? []).filter((one) => one.clusterId === clusterId);
-  for (const isSame of [embeds, hasSameName, playsSameRole]) {
+  for (const isSame of [embeds, hasSameName, playsSameRole, tookOverAndEnded]) {
     processes = processes.filter((process) => {
       const same = all.find((one) => one.process === undefined && isSame(one, process));
       if (same) same.process = process;
@@ -74,4 +74,10 @@ function playsSameRole(sightings: Sightings, process: ProcessFacts): boolean {
     return !process.isActive && process.at <= monitor.server.firstAt;
   }
   return process.patterns.length === 0 || process.patterns.join(' ') === configuredPatterns(sightings).join(' ');
+}
+
+/** A standby on an external NATS server, whose port failed before it could report its takeover. */
+function tookOverAndEnded({ monitor }: Sightings, { isEmbedded, isActive, at }: ProcessFacts): boolean {
+  if (monitor?.server?.role !== 'standby' || monitor.failure === null) return false;
+  return !isEmbedded && isActive && monitor.server.at <= at && at <= monitor.failure.since;
 }
