@@ -14,7 +14,7 @@ export const mainPages = {
   expected: ['expected', '[data-testid="expected-none"], [data-testid="expected-row"]'],
   kv: ['kv', 'main:has([href$="/create/kv"]) [role="grid"]'],
   objects: ['objects', 'main:has([href$="/create/objects"]) [role="grid"]'],
-  clients: ['clients', '[data-testid="client-row"], [data-testid=""]'],
+  clients: ['clients', '[data-testid="client-row"], [data-testid="application-row"]'],
   accounts: ['accounts', '[data-testid="account-row"]'],
   account: ['accounts/ORDERS', '[data-testid="account-title"]'],
   topology: ['topology', '[data-testid="topology-server"]'],
