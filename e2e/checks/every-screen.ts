@@ -15,7 +15,7 @@ const screens: readonly (readonly [path: string, selector: string])[] = [
   ['lag', testId('lag-sentence')],
   ['streaming', 'h1:has-text("NATS Streaming")'],
   ['servers/n1/take-out', testId('check-step')],
-  ['servers/n1/replace', testId('replacement')],
+  ['servers/n1/replace', testId('add-server')],
   ['report', testId('report-item')],
   ['rolling-restart', testId('restart-row')],
   [`${orders}/messages`, testId('message-row')],
