@@ -77,7 +77,7 @@ test('with OpenID Connect', async ({ page, team }) => {
 
   provider.people.set('ann', { groups: ['qa'] });
   await timed('a changed group', expect(alert(page)).toContainText('no role in this cluster', minutes));
-  await expect(alert(page).getByRole('button', { name: 'Sign out' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Sign out' })).toBeVisible();
   await look(page, 'sso-no-role');
   await page.getByRole('link', { name: 'staging' }).click();
   await expectLive(page);

@@ -16,9 +16,7 @@ export function ServiceSignOut({ isLabelled = false }: { readonly isLabelled?: b
   return (
     <>
       {isLabelled ? (
-        <Button className="self-start" onClick={() => void signOut()}>
-          {t('service:signOut')}
-        </Button>
+        <Button onClick={() => void signOut()}>{t('service:signOut')}</Button>
       ) : (
         <IconButton label={t('service:signOut')} onClick={() => void signOut()}>
           <LogOut size={15} aria-hidden />

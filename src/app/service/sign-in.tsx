@@ -40,7 +40,10 @@ export function SignIn({ denial }: { readonly denial: PersonDenial }) {
   return (
     <>
       {!isPlain && <DenialNotice denial={denial} offer={offer} />}
-      {hasProvider && <ProviderSignIn denial={denial} offer={offer} />}
+      <div className="flex flex-wrap gap-2 empty:hidden">
+        {hasProvider && <ProviderSignIn denial={denial} offer={offer} />}
+        {offer.isSuspended && <ServiceSignOut isLabelled />}
+      </div>
       {hasProvider && method !== undefined && (
         <p className="border-t border-line pt-4 text-text-2">{t('service:withoutProvider')}</p>
       )}
@@ -72,7 +75,7 @@ function ProviderSignIn({ denial, offer: { cause } }: Omit<DenialNoticeProps, 'c
     location.assign(`.${oidcPaths.start}?${query.toString()}`);
   };
   return (
-    <Button look="primary" className="self-start" onClick={start}>
+    <Button look="primary" onClick={start}>
       {t(cause === 'noRole' ? 'service:asSomeoneElse' : 'service:withProvider')}
     </Button>
   );
@@ -84,7 +87,7 @@ interface DenialNoticeProps {
   readonly children?: ReactNode;
 }
 
-function DenialNotice({ denial, offer: { cause, methods, name, clusters, isSuspended }, children }: DenialNoticeProps) {
+function DenialNotice({ denial, offer: { cause, methods, name, clusters }, children }: DenialNoticeProps) {
   const { t } = useTranslation();
   const reason =
     (clusters.length > 0 ? 'noRoleHere' : cause) ??
@@ -101,7 +104,6 @@ function DenialNotice({ denial, offer: { cause, methods, name, clusters, isSuspe
           ))}
         </div>
       )}
-      {isSuspended && <ServiceSignOut isLabelled />}
       {children}
     </Notice>
   );
