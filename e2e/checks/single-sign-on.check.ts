@@ -89,6 +89,24 @@ test('with OpenID Connect', async ({ page, team }) => {
   await timed('a withdrawal', expect(alert(page)).toContainText('has ended your sign-in', minutes));
 });
 
+test('a person without a role signs out', async ({ page, team }) => {
+  const provider = await startProvider(team.file(''), `${team.url}/oidc/callback`);
+  afterServices(provider.close);
+  writeFileSync(team.file('roles'), '@dev:viewer\n');
+  provider.people.set('ann', { groups: [] });
+  await team.start(...provider.args, '--url', team.url, '--auth-roles', team.file('roles'));
+  await page.setViewportSize({ width: 375, height: 700 });
+  await page.goto(team.url);
+  await click(page, 'Continue with single sign-on');
+  await signInAtProvider(page);
+  await expect(alert(page)).toContainText('ann@example.com');
+  await look(page, 'sso-refused');
+  await click(page, 'Sign out');
+  await expect(page.getByText('You have signed out')).toBeVisible();
+  await page.reload();
+  await expect(page.getByRole('button')).toHaveText(['Continue with single sign-on']);
+});
+
 test('while the provider is down', async ({ page, team }) => {
   const url = `${team.url}/console`;
   const provider = await startProvider(team.file(''), `${url}/oidc/callback`);
