@@ -393,16 +393,16 @@ describe('patches', () => {
   it('run at most two ahead of the page, which then gets the latest state', async () => {
     const server = await scripted();
     const one = await connected(server);
+    const cluster = one.watch('cluster');
+    await one.watch('servers').until((rows) => rows.length > 0, 'the first patches');
     one.setAcknowledging(false);
     const sentBefore = one.patches.length;
-    const cluster = one.watch('cluster');
-    one.watch('servers');
-    one.watch('streams');
-    await one.message((message) => message.type === 'beat' && message.seq > 3, 'some seconds');
-    expect(one.patches.length - sentBefore).toBe(2);
+    await one.message(() => one.patches.length - sentBefore >= 2, 'two patches');
     const before = summaries(server);
     server.stepDownMeta();
     await one.message(() => summaries(server) > before, 'a refreshed meta group');
+    await one.call('refresh', null);
+    expect(one.patches.length - sentBefore).toBe(2);
     one.setAcknowledging(true);
     await cluster.until((rows) => ledBy(rows) === 'n2', 'the present leader');
   });

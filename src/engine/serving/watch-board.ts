@@ -6,6 +6,8 @@ import { TopicWatch } from './watch';
 
 /** Maximum patches in flight, so that a frozen page does not wake up to hours of them. */
 const maxUnacknowledged = 2;
+/** The same for a watch's first patch, so that a new screen gets all its topics in one round trip. */
+const maxUnacknowledgedAtFirst = 8;
 
 /**
  * Small topics go first, so that a large one never delays the page's headline. Unlisted topics go before all others.
@@ -100,9 +102,8 @@ export class WatchBoard {
   }
 
   #pump(): void {
-    while (this.#unacknowledged < maxUnacknowledged) {
-      const watch = this.#next();
-      if (!watch) return;
+    for (let watch = this.#next(); watch; watch = this.#next()) {
+      if (this.#unacknowledged >= (watch.fresh ? maxUnacknowledgedAtFirst : maxUnacknowledged)) return;
       const patch = watch.next();
       if (!patch) continue;
       this.#unacknowledged += 1;

@@ -32,6 +32,11 @@ export class TopicWatch {
     return this.#dirty;
   }
 
+  /** Whether the page is still waiting for its first patch. */
+  get fresh(): boolean {
+    return this.#fresh;
+  }
+
   /** `null`: the rows are not known yet, which is not the same as none. */
   update(rows: TopicRows | null): void {
     if (rows === null || (rows === this.#current && !this.#fresh)) return;

@@ -105,6 +105,16 @@ describe('a session with several pages', () => {
     ]);
   });
 
+  it('sends the first rows of a screen together, but not without limit', async () => {
+    const { holder } = await signedIn();
+    const page = openPage(holder, { isFrozen: true });
+    const topics = ['cluster', 'servers', 'activity', 'streams'] as const;
+    for (const topic of topics) page.watch(topic);
+    expect(page.patches().map(({ topic }) => topic)).toEqual(topics);
+    for (let n = 0; n < 20; n += 1) page.watch('servers');
+    expect(page.patches()).toHaveLength(8);
+  });
+
   it('keeps serving the other pages while one is frozen and another has closed', async () => {
     const { holder } = await signedIn();
     const [frozen, closed, live] = [openPage(holder, { isFrozen: true }), openPage(holder), openPage(holder)];
