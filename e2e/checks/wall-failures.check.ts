@@ -9,6 +9,7 @@ import { demoBuild } from '../../scripts/setup/build.mjs';
 import { chooseTriage } from '../support/action-menu';
 import { writeNextBuild } from '../support/next-build';
 import { test as base, expect } from '../support/test';
+import { wallScreens } from '../support/wall-type';
 import { healthy, notLive, notResponding, typeLogin, watchWall, type WallWatch } from '../support/wall-watch';
 import { createWall } from '../support/walls';
 import { startWorld, type Cluster, type World } from '../support/world';
@@ -48,6 +49,22 @@ const test = base.extend<Fixtures>({
 });
 
 test.use({ actionTimeout: 30_000 });
+
+test('a wall that starts without quorum counts the servers that it cannot name', async ({ page, place, world }) => {
+  await world.cluster.waitUntilHealthy();
+  await Promise.all(names.map((name) => world.cluster.kill(name)));
+  await world.cluster.start('n1');
+  const service = await serveCluster({ ...world.serviceOptions('admin'), pages: demoBuild.directory, ...place });
+  try {
+    await page.setViewportSize(wallScreens['1080p']);
+    await page.goto((await createWall(service, { query: 'pages=verdict' })).address);
+    await expect(page.getByTestId('wall-sentence')).toHaveText('Outage', { timeout: recovered });
+    await expect(page.getByTestId('wall-server')).toContainText(['2 unnamed', 'n1']);
+    await page.screenshot({ path: test.info().outputPath('wall-without-quorum.png') });
+  } finally {
+    await service.stop();
+  }
+});
 
 test('a wall with the service', async ({ page, browser, wall, network, place, world }) => {
   const options = {

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isInService } from '../../domain/cluster/model/presence';
+import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
 import { compareNames } from '../../lib/compare-names';
 import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { useRowTrends } from '../../state/cluster/use-trends';
@@ -21,10 +22,13 @@ interface ServerListProps {
   readonly className: string;
 }
 
-/** All servers, those in trouble first. A peer that is known only by its id is listed too. */
+/** All servers, those in trouble first. Peers without a name are listed by their ids, or else counted. */
 export function ServerList({ describe, className }: ServerListProps) {
   const { t } = useTranslation();
-  const unnamed = useCluster()?.summary.unnamedPeers ?? [];
+  const cluster = useCluster();
+  const ids = cluster?.summary.unnamedPeers ?? [];
+  const unlisted = cluster === null ? 0 : countUnnamedServers(cluster) - ids.length;
+  const unnamed = unlisted > 0 ? [...ids, t('wall:servers.unnamed', { servers: unlisted })] : ids;
   const rank = (server: ServerModel) => (isInService(server.presence) ? 1 + Number(server.mark === 'ok') : 0);
   const servers = useServers().rows.toSorted((a, b) => rank(a) - rank(b) || compareNames(a.name, b.name));
   const missing = (name: string, state: ReturnType<typeof presenceKey>) => (

@@ -96,7 +96,7 @@ function clusterMetrics({ link, servers, metas, streams, summary }: ClusterModel
     if (isResponding(presence)) return isInLameDuck(presence) ? 'lame_duck' : 'responding';
     return presence.kind === 'unknown' ? 'unknown' : 'not_responding';
   });
-  const unnamed = Array.from({ length: countUnnamedServers({ link, metas }) }, () => 'not_responding');
+  const unnamed = { not_responding: countUnnamedServers({ link, metas }) };
   const states =
     summary.reading === null && summary.listing?.isListed !== false
       ? [...streams.values()].map(({ health }) => streamStates[health])
@@ -105,7 +105,7 @@ function clusterMetrics({ link, servers, metas, streams, summary }: ClusterModel
     metric(
       'servers',
       'Servers by state.',
-      countEach('state', ['responding', 'lame_duck', 'not_responding', 'unknown'], [...serverStates, ...unnamed]),
+      countEach('state', ['responding', 'lame_duck', 'not_responding', 'unknown'], serverStates, unnamed),
     ),
     metric(
       'server_up',
@@ -170,8 +170,16 @@ function age(now: LocalMs, then: LocalMs): number {
   return Math.max(now - then, 0) / 1000;
 }
 
-function countEach(label: string, kinds: readonly string[], values: readonly string[]): readonly Sample[] {
-  return kinds.map((kind) => [{ [label]: kind }, values.filter((value) => value === kind).length]);
+function countEach(
+  label: string,
+  kinds: readonly string[],
+  values: readonly string[],
+  unlisted: Readonly<Record<string, number>> = {},
+): readonly Sample[] {
+  return kinds.map((kind) => [
+    { [label]: kind },
+    values.filter((value) => value === kind).length + (unlisted[kind] ?? 0),
+  ]);
 }
 
 function countAlike(rows: readonly MetricLabels[]): readonly Sample[] {

@@ -31,6 +31,7 @@ export default {
     also: 'Another incident',
   },
   servers: {
+    unnamed: '{{servers}} unnamed',
     responding: '{{responding}}/{{servers}} servers responding.',
     meta: {
       led: 'Meta leader {{leader}}; {{have}}/{{of}} peers up, {{need}} needed.',

@@ -23,6 +23,7 @@ export default {
   },
   incident: { impact: '影响', evidence: '依据', doNow: '立即处理', handled: '已有人处理', also: '另一个故障' },
   servers: {
+    unnamed: '{{servers}} 台名称未知',
     responding: '{{responding}}/{{servers}} 台服务器有响应。',
     meta: {
       led: '元数据组领导者 {{leader}}；{{have}}/{{of}} 个对等节点在线，需要 {{need}} 个。',
