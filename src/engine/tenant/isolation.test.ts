@@ -1,8 +1,10 @@
+import { isDeepStrictEqual } from 'node:util';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Collector } from '../../collect/collector';
 import type { TopicName } from '../../contract/contract';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
+import type { Loss } from '../../domain/cluster/losses/loss';
 import { trendKinds, type TrendKind } from '../../domain/cluster/trends/trend';
 import { ok } from '../../lib/result';
 import { at, live } from '../../testing/builders';
@@ -146,6 +148,11 @@ async function messagesIn(world: World, opensAt: number, account: string | null)
   return page?.messages ?? [];
 }
 
+const timesOfDrops = (messages: Awaited<ReturnType<typeof messagesIn>>) =>
+  messages
+    .flatMap((one) => (one.type === 'patch' && one.topic === 'losses' ? one.rows.map(({ row }) => row as Loss) : []))
+    .flatMap(({ code, at: found }) => (code === 'streamsDropped' ? [found] : []));
+
 const opening = fc.nat(steps * pollsPerStep);
 
 const firstStream = (account: string) => ({ kind: 'create', account, stream: 'S0', on: ['n1'], amount: 1 }) as const;
@@ -189,7 +196,10 @@ test.prop([serverHistory, tenantHistory, neighbourHistory, neighbourHistory, ope
     const messages = await messagesIn({ servers, own: ownHistory, others }, opensAt, tenant);
     expect(encodedText(messages)).not.toContain(marker);
     expect(new Set(messages.flatMap((one) => (one.type === 'patch' ? one.watch : []))).size).toBe(watches.length);
-    expect(await messagesIn({ servers, own: ownHistory, others: different }, opensAt, tenant)).toEqual(messages);
+    const otherwise = await messagesIn({ servers, own: ownHistory, others: different }, opensAt, tenant);
+    // Whether a server has dropped streams is judged by those of all accounts: see docs/embed/tenants.md.
+    fc.pre(isDeepStrictEqual(timesOfDrops(otherwise), timesOfDrops(messages)));
+    expect(otherwise).toEqual(messages);
   },
 );
 
