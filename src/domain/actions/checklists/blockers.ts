@@ -91,7 +91,9 @@ export function consumerBlockers(
 
 /** A server can restart between two polls. What was reported before says nothing about its new process. */
 function predatesStart(servers: readonly ServerModel[]) {
-  const starts = new Map<ServerName | null, number>(servers.map(({ name, upSince }) => [name, upSince ?? 0]));
+  const starts = new Map<ServerName | null, number>(
+    servers.map(({ name, upSince, isStartOutdated }) => [name, isStartOutdated ? Infinity : (upSince ?? 0)]),
+  );
   return ({ server, asOf }: Pick<ReplicaModel, 'server' | 'asOf'>) => asOf !== null && asOf < (starts.get(server) ?? 0);
 }
 

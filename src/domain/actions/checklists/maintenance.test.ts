@@ -10,6 +10,7 @@ import { consumerBlockers } from './blockers';
 import { figuresOf, readFigures, writeFigures } from './comparison';
 import { areStreamsCurrent } from './current-picture';
 import { maintenanceModes, maintenanceOf, type MaintenanceChoices } from './maintenance';
+import { recoveryBlockers } from './recovery';
 import { pageHolder } from './stop-grant';
 import { assetsOf, secondFailures, tagOf } from './stop-impact';
 
@@ -95,6 +96,17 @@ describe('the maintenance of a server', () => {
     const consumers = [...modelOf(cluster.poll(0), 200).consumers.values()];
     const after = (server: string) => evacuationClusterOf(modelOf(cluster.restart(server, 5000).poll(60_000), 60_200));
     expect(['n1', 'n4'].map((server) => consumerBlockers(after(server), consumers, hub).length)).toEqual([1, 0]);
+  });
+
+  it('takes no replica for in sync while a new process has not said when it started', () => {
+    const cluster = evacuationClusterOf(modelOf([...five.poll(0), five.restart('n1', 500).summaryOf('n1', 900)], 1000));
+    expect(next(cluster, { prepared, since: first.server!.started })).toBe('ready busy');
+    expect(recoveryBlockers(cluster, [], of(cluster).server!)).toMatchObject([{ kind: 'unread' }]);
+  });
+
+  it('offers no stop when a crashed server responds again, before its replicas are polled', () => {
+    const polls = [...five.poll(0), ...five.kill('n1').poll(5000), ...five.restart('n1', 6000).liveness(7000)];
+    expect(next(evacuationClusterOf(modelOf(polls, 7200)), { prepared })).toMatch(/^ready (busy|blocked)/);
   });
 
   it('balances the leaders once a new process responds', () => {

@@ -58,6 +58,7 @@ function serverModel(
     messageRate: messageRate(snapshot),
     started: statsz?.started ?? null,
     upSince: statsz && upSinceOf(statsz),
+    ...(statsz && statsz.stamp.id !== info?.id && { isStartOutdated: true }),
     totals: facts?.totals?.value ?? null,
     totalsAt: facts?.totals?.stamp.at ?? null,
     isDisabled: facts?.disabled != null,

@@ -128,6 +128,8 @@ export interface ServerModel {
   readonly started: ServerMs | null;
   /** `started` by the browser's clock, derived from the uptime by the server's own clock. */
   readonly upSince: LocalMs | null;
+  /** A new process has responded, but its STATSZ is still to come: both times are those of the one before. */
+  readonly isStartOutdated?: true;
   /** From JSZ; counts local replicas. */
   readonly totals: JszTotals | null;
   readonly totalsAt: LocalMs | null;
