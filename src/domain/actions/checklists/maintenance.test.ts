@@ -98,8 +98,11 @@ describe('the maintenance of a server', () => {
     expect(['n1', 'n4'].map((server) => consumerBlockers(after(server), consumers, hub).length)).toEqual([1, 0]);
   });
 
-  it('takes no replica for in sync while a new process has not said when it started', () => {
-    const cluster = evacuationClusterOf(modelOf([...five.poll(0), five.restart('n1', 500).summaryOf('n1', 900)], 1000));
+  it.each([
+    ['has sent its id', [five.restart('n1', 500).summaryOf('n1', 900)]],
+    ['responds after a shutdown', [five.departureOf('n1', 400), ...five.restart('n1', 500).liveness(800)]],
+  ])('waits for the start time of a new process that %s', (_, signs) => {
+    const cluster = evacuationClusterOf(modelOf([...five.poll(0), ...signs], 1000));
     expect(next(cluster, { prepared, since: first.server!.started })).toBe('ready busy');
     expect(recoveryBlockers(cluster, [], of(cluster).server!)).toMatchObject([{ kind: 'unread' }]);
   });

@@ -58,7 +58,7 @@ function serverModel(
     messageRate: messageRate(snapshot),
     started: statsz?.started ?? null,
     upSince: statsz && upSinceOf(statsz),
-    ...(statsz && statsz.stamp.id !== info?.id && { isStartOutdated: true }),
+    ...(facts && snapshot.responding && isStatszOfEndedProcess(facts) && { isStartOutdated: true }),
     totals: facts?.totals?.value ?? null,
     totalsAt: facts?.totals?.stamp.at ?? null,
     isDisabled: facts?.disabled != null,
@@ -67,6 +67,13 @@ function serverModel(
     metaRole,
     ...replicaCountsOf(snapshot, own, api?.triedAt != null),
   };
+}
+
+/** A reply to the liveness poll does not count as details, so `info` may still be that of a process that has shut down. */
+function isStatszOfEndedProcess({ statsz: [latest], info, departure }: ServerFacts): boolean {
+  if (latest === undefined) return false;
+  const { id, at } = latest.stamp;
+  return id !== info?.id || (departure?.how === 'shutdown' && departure.stamp.id === id && departure.at >= at);
 }
 
 /** After a full disk only a restart re-enables JetStream. A later reply that shows it enabled also clears the alarm. */
