@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { MessagePage, PageRequest } from '../../domain/account/queries/messages';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
-import { isSubset } from '../../domain/config/schema/subjects';
+import { isSubset } from '../../domain/base/subjects';
 import { err, ok } from '../../lib/result';
 import { replyOf } from '../../testing/command-session';
 import type { Reply } from '../../transport/transport';

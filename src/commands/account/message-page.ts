@@ -2,7 +2,7 @@ import { previewOf } from '../../domain/account/bodies/preview';
 import type { MessageListItem, MessagePage, PageRequest, StreamFacts } from '../../domain/account/queries/messages';
 import { add, approximate, compare, max, subtract } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
-import { isSubject } from '../../domain/config/schema/subjects';
+import { isSubject } from '../../domain/base/subjects';
 import { err, ok } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
 import type { Queried } from './api-request';

@@ -1,7 +1,7 @@
 import type { MessageAt, StreamMessage } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
-import { isSubject } from '../../domain/config/schema/subjects';
+import { isSubject } from '../../domain/base/subjects';
 import { err, ok } from '../../lib/result';
 import { storedMessageReply, type StoredMessage } from '../../wire/ops/stored-message';
 import type { PipelineDeps } from '../deps';

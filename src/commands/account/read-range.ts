@@ -9,7 +9,7 @@ import {
 import type { StreamFacts } from '../../domain/account/queries/messages';
 import { add, compare, type Count } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
-import { isSubject } from '../../domain/config/schema/subjects';
+import { isSubject } from '../../domain/base/subjects';
 import { err, ok } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
 import type { Queried } from './api-request';

@@ -8,7 +8,7 @@ import {
 import { maxSubjects, type SubjectsRequest, type SubjectsResult } from '../../domain/account/queries/subjects';
 import { streamPlace, type StreamAddress } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
-import { isSubject } from '../../domain/config/schema/subjects';
+import { isSubject } from '../../domain/base/subjects';
 import { err, ok } from '../../lib/result';
 import { subjectsReply } from '../../wire/ops/stream-content';
 import type { AccountConnections } from '../account-connections';

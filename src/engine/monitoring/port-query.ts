@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { subjectsOverlap } from '../../domain/config/schema/subjects';
+import { subjectsOverlap } from '../../domain/base/subjects';
 import { parseJson } from '../../wire/json';
 import { writeJson } from '../../wire/write-json';
 

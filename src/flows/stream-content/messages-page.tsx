@@ -3,7 +3,7 @@ import type { MessagePage } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
-import { isSubject } from '../../domain/config/schema/subjects';
+import { isSubject } from '../../domain/base/subjects';
 import { useAccountQuery } from '../../state/account/use-account-query';
 import { usePageSearch } from '../../state/use-page-search';
 import { formatCount } from '../../text/format';

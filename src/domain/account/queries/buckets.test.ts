@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../../testing/property';
-import { isLiteral, isSubject } from '../../config/schema/subjects';
+import { isLiteral, isSubject } from '../../base/subjects';
 import { bucketOf, bucketStream } from '../../base/bucket-names';
 import { isKey, isKeyFilter, isPortableKey } from './buckets';
 

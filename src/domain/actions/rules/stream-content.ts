@@ -3,7 +3,7 @@ import { streamPlace } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
 import { isSystemMade } from '../../base/system-streams';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { isSubject } from '../../config/schema/subjects';
+import { isSubject } from '../../base/subjects';
 import type { Action, PermitContext, Verification } from '../commands/action';
 import type { Command, Effect } from '../commands/command';
 import { noPreflightResult, type PreflightResult, type StreamContent } from '../commands/preflight';

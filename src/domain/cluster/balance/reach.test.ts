@@ -44,14 +44,14 @@ it('finds messages that came and went without a delivery', () => {
 });
 
 /** An interest stream with the subjects a, b and c, and a consumer for each of the first two. */
-function discardedBeside(replicas: number, at: (poll: number) => { state: object; a: object; b: object }) {
+function discardedBeside(replicas: number, at: (poll: number) => { state: object; a: object; b: object }, ofB = ['b']) {
   const [watch, reach] = [new Watch(() => []), new Reach()];
   for (let poll = 0; poll < 15; poll += 1) {
     const { state, a, b } = at(poll);
     const S = {
       config: { retention: 'interest', subjects: ['a', 'b', 'c'] } as const,
       state,
-      consumers: [worker(a, { filterSubjects: ['a'], maxDeliver: 2 }, 'a'), worker(b, { filterSubjects: ['b'] }, 'b')],
+      consumers: [worker(a, { filterSubjects: ['a'], maxDeliver: 2 }, 'a'), worker(b, { filterSubjects: ofB }, 'b')],
     };
     enter(reach, watch.keep(work({ S }), 2000), replicas);
   }
@@ -75,6 +75,28 @@ describe('where each message on a fails twice', () => {
   });
 
   it('they are not taken for discarded themselves', () => expect(discardedBeside(1, failing(0))).toBe(0));
+});
+
+describe.each([1, 3])('beside a backlog, with %i replicas', (replicas) => {
+  const idle = { delivered: position(0) };
+
+  it('finds discarded messages if no two consumers share a subject', () => {
+    const arrivingOnC = (poll: number) => ({
+      state: { messages: 5000, firstSeq: 1, lastSeq: 5000 + 5 * poll },
+      a: idle,
+      b: { ...idle, pending: 5000 },
+    });
+    expect(discardedBeside(replicas, arrivingOnC)).toBeGreaterThan(50);
+  });
+
+  it.each([[['a', 'b']], [['*']], [[]]])('takes none for discarded that only stayed for the filters %j', (filters) => {
+    const overrun = (poll: number) => ({
+      state: { messages: 5000 - 5 * poll, firstSeq: 1 + 5 * poll, lastSeq: 5000 },
+      a: { delivered: position(5000), ackFloor: position(5000) },
+      b: { ...idle, pending: 5000 - 5 * poll },
+    });
+    expect(discardedBeside(replicas, overrun, filters)).toBe(0);
+  });
 });
 
 it('finds discarded messages beside a consumer that waits for a far start sequence', () => {

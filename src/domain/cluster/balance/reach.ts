@@ -1,5 +1,6 @@
 import { approximate, subtract, type Count } from '../../base/count';
 import type { DurationMs, LocalMs } from '../../base/time';
+import { overlapBetween } from '../../base/subjects';
 import { floorOf } from '../model/consumer-floor';
 import { between, excess, none, plus, type Bounds } from './bounds';
 import type { ConsumerLedger } from './consumer-ledger';
@@ -141,11 +142,21 @@ export class Reach {
   /** Of the messages that consumers have finished with. */
   #mostToBeRemoved({ consumers, needed, stream: { config, state } }: Round): number {
     // What one consumer of an interest stream has finished with may stay for another.
-    const isShared = config.retention === 'interest' && consumers.length > 1;
-    if (config.replicas === 1) return isShared ? approximate(state.messages) : 0;
+    const hasSeveral = config.retention === 'interest' && consumers.length > 1;
+    const stored = excess(state.messages, hasSeveral && needed > 0 && mayShareMessages(consumers) ? 0 : needed);
+    if (config.replicas === 1) return hasSeveral ? stored : 0;
     // A replica that catches up lacks sequences, and gets the acks after the messages.
-    return excess(this.#highest, state.lastSeq) + excess(state.messages, isShared ? 0 : needed);
+    return excess(this.#highest, state.lastSeq) + stored;
   }
+}
+
+/** More filters than this are not compared with each other. */
+const maxCompared = 50;
+
+function mayShareMessages(consumers: readonly ConsumerLedger[]): boolean {
+  const filters = consumers.map(({ latest }) => latest.config.filterSubjects);
+  if (filters.some((own) => own.length === 0) || filters.flat().length > maxCompared) return true;
+  return filters.some((own, index) => overlapBetween(own, filters.slice(0, index).flat()) !== null);
 }
 
 /** Newer servers keep a message that was given up, so it explains no removal. */

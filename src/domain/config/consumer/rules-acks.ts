@@ -2,7 +2,7 @@ import { compare } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import { minute, second } from '../schema/duration';
 import { hasFix } from '../schema/release';
-import { overlapBetween } from '../schema/subjects';
+import { overlapBetween } from '../../base/subjects';
 import type { ConsumerContext } from './context';
 import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
 import type { ConsumerProblemCollector } from './rules';

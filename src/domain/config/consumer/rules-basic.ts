@@ -9,7 +9,7 @@ import {
   maxMetadataBytes,
   maxNameBytes,
   utf8Bytes,
-} from '../schema/subjects';
+} from '../../base/subjects';
 import { exceeds, isLimit, limitsFor } from '../stream/context';
 import type { ConsumerContext } from './context';
 import { effectiveConsumer } from './effective';

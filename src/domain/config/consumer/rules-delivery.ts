@@ -1,6 +1,6 @@
 import { goDuration, millisecond } from '../schema/duration';
 import { hasFix, supportsRelease } from '../schema/release';
-import { isLiteral, isReservedSubject, isSubject, isSubset, subjectsOverlap } from '../schema/subjects';
+import { isLiteral, isReservedSubject, isSubject, isSubset, subjectsOverlap } from '../../base/subjects';
 import { exceeds, limitsFor } from '../stream/context';
 import type { ConsumerContext } from './context';
 import { isPush, type ConsumerConfig, type ConsumerPath } from './fields';

@@ -1,5 +1,5 @@
 import { fingerprint } from '../../../lib/fingerprint';
-import { isLiteral } from './subjects';
+import { isLiteral } from '../../base/subjects';
 import { callIn } from './transform';
 
 /**

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { anyText } from '../../../testing/asset-config/any-config';
 import { fc, test } from '../../../testing/property';
 import { parseVersion } from '../../base/version';
-import { isSubject } from './subjects';
+import { isSubject } from '../../base/subjects';
 import { mappingFault, transformFault } from './transform';
 
 const fault = (source: string, destination: string) => mappingFault(source, destination, null)?.kind ?? null;
@@ -154,3 +154,40 @@ test.prop([fc.integer({ min: 1, max: 4 }), fc.integer({ min: 1, max: 5 })])(
       expect(fault(source, destination)).toBe(expected);
   },
 );
+
+describe('a transform', () => {
+  const newest = null;
+  it.each([
+    ['a.*', 'b.{{wildcard(1)}}'],
+    ['a.*', 'b.$1'],
+    ['a.*.*', '{{partition(10,1,2)}}.b'],
+    ['a.>', 'b.>'],
+    ['', 'b.>'],
+    ['a', '{{ random(5) }}'],
+    ['a.*', '{{SplitFromLeft(1, 2)}}'],
+    ['a.*', '{{split(1,-)}}'],
+    ['a.*', '{{left(1,2)}}'],
+    ['a.*', ''],
+  ])('from %j to %j is valid', (source, destination) => {
+    expect(mappingFault(source, destination, newest)).toBeNull();
+  });
+  it.each([
+    ['a.*', 'b.$2', 'noSuchWildcard'],
+    ['a', 'b.$1', 'noSuchWildcard'],
+    ['a.*', 'b.*', 'wildcardsDiffer'],
+    ['a.*', 'b.>', 'wildcardsDiffer'],
+    ['a.*', 'b..c', 'badDestination'],
+    ['a.*', 'b. c', 'badDestination'],
+    ['a.*', '{{nonsense(1)}}', 'unknownFunction'],
+    ['a.*', '{{wildcard(x)}}', 'badArguments'],
+    ['a.*', '{{split(1)}}', 'badArguments'],
+    ['a.*', '{{random(99999999999)}}', 'badArguments'],
+  ])('from %j to %j is invalid: %s', (source, destination, kind) => {
+    expect(mappingFault(source, destination, newest)).toMatchObject({ kind });
+  });
+  it('using left or right needs 2.15 in a mapping but always works for republishing', () => {
+    const version = { major: 2, minor: 14, patch: 0, pre: '' };
+    expect(mappingFault('a.*', '{{left(1,2)}}', version)).toMatchObject({ kind: 'unknownFunction' });
+    expect(transformFault('a.*', '{{left(1,2)}}')).toBeNull();
+  });
+});

@@ -11,7 +11,7 @@ import {
   maxMetadataBytes,
   maxNameBytes,
   utf8Bytes,
-} from '../schema/subjects';
+} from '../../base/subjects';
 import { exceeds, serverLimits, type StreamContext } from './context';
 import { effectiveIn } from './effective';
 import { streamFields, type StreamConfig, type StreamPath } from './fields';

@@ -1,6 +1,6 @@
 import { compare } from '../../base/count';
 import { supportsRelease } from '../schema/release';
-import { isAssetName, isLiteral, isPublishSubject, isSubject, isSubset, subjectsOverlap } from '../schema/subjects';
+import { isAssetName, isLiteral, isPublishSubject, isSubject, isSubset, subjectsOverlap } from '../../base/subjects';
 import { mappingFault } from '../schema/transform';
 import { streamFinder, type StreamContext } from './context';
 import type { StreamConfig } from './fields';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { anyText } from '../../../testing/asset-config/any-config';
 import { errorsOf, withExistingStreams } from '../../../testing/asset-config/stream-errors';
 import { fc, test } from '../../../testing/property';
-import { isSubject } from '../schema/subjects';
+import { isSubject } from '../../base/subjects';
 import { streamConfig } from './fields';
 
 const of = (...subjects: readonly string[]) => errorsOf({ subjects });

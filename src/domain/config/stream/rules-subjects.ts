@@ -1,4 +1,4 @@
-import { isSubject, isSubset, overlapBetween, subjectsOverlap } from '../schema/subjects';
+import { isSubject, isSubset, overlapBetween, subjectsOverlap } from '../../base/subjects';
 import { mappingFault, transformFault, type TransformFault } from '../schema/transform';
 import type { StreamContext } from './context';
 import type { StreamConfig } from './fields';

@@ -5,7 +5,7 @@ import { compareStreams } from '../../cluster/model/stream-order';
 import type { AccountMappings, SubjectMapping } from '../../replies/accounts';
 import type { ReportedConsumerConfig } from '../../replies/jsz';
 import { applyTransform } from '../schema/apply-transform';
-import { intersectionOf, isLiteral, isSubject } from '../schema/subjects';
+import { intersectionOf, isLiteral, isSubject } from '../../base/subjects';
 
 /** Where a message goes that a client publishes to a subject, for each account in which it might do so. */
 export interface SubjectRoute {

@@ -1,5 +1,5 @@
 import { deepEqual } from '../../base/equality';
-import { isPublishSubject, isReservedSubject, isSendable, subjectsOverlap } from '../../config/schema/subjects';
+import { isPublishSubject, isReservedSubject, isSendable, subjectsOverlap } from '../../base/subjects';
 import { isLimit } from '../../config/stream/context';
 import type { StreamingChannel } from '../system/channel';
 import { maxConsumersOf } from './configs';

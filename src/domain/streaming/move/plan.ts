@@ -1,4 +1,4 @@
-import { utf8Bytes } from '../../config/schema/subjects';
+import { utf8Bytes } from '../../base/subjects';
 import type { StreamingChannel } from '../system/channel';
 import { MoveBudget } from './budget';
 import { planConsumers } from './durables';

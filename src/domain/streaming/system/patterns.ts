@@ -1,4 +1,4 @@
-import { isPublishSubject, isSendable, isSubset, subjectsOverlap } from '../../config/schema/subjects';
+import { isPublishSubject, isSendable, isSubset, subjectsOverlap } from '../../base/subjects';
 import type { ChannelPartition } from './system';
 
 /** One pattern of one server. */

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { fc, test } from '../../../testing/property';
+import { fc, test } from '../../testing/property';
 import { isLiteral, isReservedSubject, isSubject, isSubset, overlapBetween, subjectsOverlap } from './subjects';
-import { mappingFault, transformFault } from './transform';
 
 const token = fc.constantFrom('a', 'b', 'c', '*');
 const pattern = fc
@@ -58,41 +57,4 @@ it('server-internal subjects are reserved, whatever their suffix', () => {
   expect(['$JS', '$JS.x', '$JS.leaf.x', '$JSX.API', '_R.x', 'API.x', '$KV.ACK.x'].filter(isReservedSubject)).toEqual(
     [],
   );
-});
-
-describe('a transform', () => {
-  const newest = null;
-  it.each([
-    ['a.*', 'b.{{wildcard(1)}}'],
-    ['a.*', 'b.$1'],
-    ['a.*.*', '{{partition(10,1,2)}}.b'],
-    ['a.>', 'b.>'],
-    ['', 'b.>'],
-    ['a', '{{ random(5) }}'],
-    ['a.*', '{{SplitFromLeft(1, 2)}}'],
-    ['a.*', '{{split(1,-)}}'],
-    ['a.*', '{{left(1,2)}}'],
-    ['a.*', ''],
-  ])('from %j to %j is valid', (source, destination) => {
-    expect(mappingFault(source, destination, newest)).toBeNull();
-  });
-  it.each([
-    ['a.*', 'b.$2', 'noSuchWildcard'],
-    ['a', 'b.$1', 'noSuchWildcard'],
-    ['a.*', 'b.*', 'wildcardsDiffer'],
-    ['a.*', 'b.>', 'wildcardsDiffer'],
-    ['a.*', 'b..c', 'badDestination'],
-    ['a.*', 'b. c', 'badDestination'],
-    ['a.*', '{{nonsense(1)}}', 'unknownFunction'],
-    ['a.*', '{{wildcard(x)}}', 'badArguments'],
-    ['a.*', '{{split(1)}}', 'badArguments'],
-    ['a.*', '{{random(99999999999)}}', 'badArguments'],
-  ])('from %j to %j is invalid: %s', (source, destination, kind) => {
-    expect(mappingFault(source, destination, newest)).toMatchObject({ kind });
-  });
-  it('using left or right needs 2.15 in a mapping but always works for republishing', () => {
-    const version = { major: 2, minor: 14, patch: 0, pre: '' };
-    expect(mappingFault('a.*', '{{left(1,2)}}', version)).toMatchObject({ kind: 'unknownFunction' });
-    expect(transformFault('a.*', '{{left(1,2)}}')).toBeNull();
-  });
 });
