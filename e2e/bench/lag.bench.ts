@@ -1,9 +1,10 @@
+import { setTimeout as measureFor } from 'node:timers/promises';
 import { expect, test } from '@playwright/test';
-import { report } from '../../src/testing/bench-results';
 import { generateCluster, type ScriptedStream } from '../../src/testing/scripted-server/cluster';
 import { goTo, openDemo } from '../support/console';
 import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
-import { mainThreadTasks } from './trace';
+import { shows } from './gestures';
+import { measured } from './measured';
 
 const streams = 10_000;
 const servers = 9;
@@ -20,21 +21,18 @@ test.beforeEach(async ({ page }) => {
 });
 test.afterEach(() => world.dispose());
 
-test('replica lag page: main thread during polling', async ({ browser, page }) => {
+test('replica lag page: main thread while opening and polling', async ({ browser, page }) => {
   const written = [...world.server.cluster.streams.values()].filter((_, index) => index % 4 === 0);
   for (const stream of written) stream.lastSeq += 100_000;
   const writing = setInterval(() => written.forEach(write), 1_000);
-  await goTo(page, 'lag');
-  const sentence = page.getByTestId('lag-sentence');
-  await expect(sentence).not.toHaveAttribute('data-behind', '0', { timeout: 60_000 });
-  await expect(page.getByTestId('lag-chart')).toBeVisible();
-  await browser.startTracing(page, { categories: ['toplevel', 'disabled-by-default-devtools.timeline'] });
+  await measured(browser, page, `opening the replica lag page, ${streams} streams`, async () => {
+    await goTo(page, 'lag');
+    await shows(page, '[data-testid="lag-chart"] .recharts-line-curve');
+  });
   // A fixed measurement window that covers two rounds of polls.
-  await new Promise((resolve) => setTimeout(resolve, 65_000));
-  const tasks = mainThreadTasks(await browser.stopTracing());
+  await measured(browser, page, `replica lag page, ${streams} streams`, () => measureFor(65_000));
   clearInterval(writing);
-  console.log(`${await sentence.getAttribute('data-behind')} replicas behind`);
-  report(`task time, replica lag page, ${streams} streams`, 'ms', tasks, { max: 100 });
+  await expect(page.getByTestId('lag-sentence')).toHaveAttribute('data-behind', String(written.length));
 });
 
 /** Adds 300 messages and varies the lag of the last replica. */

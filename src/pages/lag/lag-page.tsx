@@ -185,7 +185,7 @@ function History({ board }: { readonly board: LagBoard }) {
       meta={t('lag:history.worst')}
       series={history.rows}
       isLoading={!history.loaded}
-      servers={servers.rows.map(({ name }) => name)}
+      servers={servers.rows}
       since={board.startedAt}
       now={now}
       range={range}

@@ -55,7 +55,7 @@ function Shown({ stream }: { readonly stream: StreamModel }) {
       series={history.rows}
       isLoading={!history.loaded || board === null}
       isOfOneStream
-      servers={servers.rows.map(({ name }) => name)}
+      servers={servers.rows}
       since={board?.startedAt ?? null}
       now={now}
       range={range}

@@ -40,7 +40,7 @@ export interface HistoryPanelProps {
   readonly isLoading: boolean;
   readonly isOfOneStream?: boolean;
   /** All servers of the cluster. Their order determines their colours. */
-  readonly servers: readonly ServerName[];
+  readonly servers: readonly { readonly name: ServerName }[];
   /** When the console started observing, in ms since 1970; `null` before the first model. */
   readonly since: number | null;
   /** The model's time, in ms since 1970. Nothing is drawn after it. */
@@ -59,9 +59,9 @@ const throttleMs = 1_000;
 /** Shows message lag over time as a chart or table. Gaps mark periods without data. */
 export function HistoryPanel(props: HistoryPanelProps) {
   const { t } = useTranslation();
-  const { title, meta, series, now, range, onRange, view, onView, note } = props;
+  const { title, meta, series, servers, now, range, onRange, view, onView, note } = props;
   const throttled = useThrottled(
-    useMemo(() => ({ series, now }), [series, now]),
+    useMemo(() => ({ series, servers, now }), [series, servers, now]),
     throttleMs,
   );
   const kept = windowOf(range, now, 'drawn');
@@ -103,19 +103,18 @@ function labelOf(t: Translate, series: LagSeries, isOfOneStream = false): string
 
 function HistoryAsTable({ title, series, isOfOneStream, now, range }: HistoryPanelProps) {
   const { t } = useTranslation();
-  const { window, steps } = useMemo(() => {
+  return useMemo(() => {
     const window = windowOf(range, now, 'listed');
-    return { window, steps: series.map((one) => stepsOf(one, window)) };
-  }, [series, range, now]);
-  return (
-    <HistoryTable
-      caption={title}
-      labels={series.map((one) => labelOf(t, one, isOfOneStream))}
-      steps={steps}
-      window={window}
-      until={now}
-    />
-  );
+    return (
+      <HistoryTable
+        caption={title}
+        labels={series.map((one) => labelOf(t, one, isOfOneStream))}
+        steps={series.map((one) => stepsOf(one, window))}
+        window={window}
+        until={now}
+      />
+    );
+  }, [t, title, series, isOfOneStream, range, now]);
 }
 
 function Drawing(props: HistoryPanelProps) {
@@ -129,7 +128,7 @@ function Drawing(props: HistoryPanelProps) {
     const readings = series.map((_, index) => peakAndLatest(samples, index));
     const looks = seriesStyles(
       series.map(({ server }) => server),
-      servers,
+      servers.map(({ name }) => name),
     );
     const drawn = series.flatMap((one, index) => {
       const [look, reading] = [looks[index], readings[index]];

@@ -1,7 +1,9 @@
+import { memo, useCallback } from 'react';
 import { CartesianGrid, Line, LineChart, Tooltip, XAxis, YAxis } from 'recharts';
 import type { SampleWindow } from '../../domain/cluster/lag/sample';
 import { formatCount, formatCountParts, joinValueAndUnit } from '../../text/format';
 import { formatClock } from '../../text/locale';
+import { Deferred } from '../../ui/deferred';
 import { tickText, timeTicks } from '../../ui/time-chart/geometry';
 import { useTranslation } from '../../ui/translate';
 import type { ChartRow } from './chart-rows';
@@ -16,8 +18,10 @@ export interface LagChartProps {
   readonly width: number;
 }
 
+const activeDot = { r: 3 };
+
 /** Step lines over time, with gaps where data is missing. This is the only file that imports the chart library. */
-export function LagChart({ rows, lines, window, top, width }: LagChartProps) {
+export const LagChart = memo(function LagChart({ rows, lines, window, top, width }: LagChartProps) {
   const { t } = useTranslation();
   const { times, hasSeconds } = timeTicks(window, 8);
   const tick = { fill: 'var(--text-3)', fontSize: 11, fontFamily: 'var(--font-mono)' };
@@ -48,6 +52,7 @@ export function LagChart({ rows, lines, window, top, width }: LagChartProps) {
         width={plot.left}
         tickFormatter={(value: number) => joinValueAndUnit(formatCountParts(value))}
         tick={tick}
+        interval={0}
         axisLine={false}
         tickLine={false}
       />
@@ -57,21 +62,30 @@ export function LagChart({ rows, lines, window, top, width }: LagChartProps) {
         cursor={{ stroke: 'var(--text-3)' }}
         content={({ active, label }) => <ChartTooltip rows={rows} lines={lines} at={active ? Number(label) : null} />}
       />
-      {lines.map(({ key, look }, index) => (
-        <Line
-          key={key}
-          type="stepAfter"
-          dataKey={({ values }: ChartRow) => values[index] ?? null}
-          stroke={look.colour}
-          strokeWidth={2}
-          {...(look.dash === undefined ? {} : { strokeDasharray: look.dash })}
-          dot={false}
-          activeDot={{ r: 3 }}
-          connectNulls={false}
-          isAnimationActive={false}
-        />
-      ))}
+      <Deferred>
+        {lines.map(({ key, look }, index) => (
+          <StepLine key={key} look={look} index={index} />
+        ))}
+      </Deferred>
     </LineChart>
+  );
+});
+
+function StepLine({ look, index }: { readonly look: SeriesStyle; readonly index: number }) {
+  // A new function would make the library register the line again.
+  const valueOf = useCallback(({ values }: ChartRow) => values[index] ?? null, [index]);
+  return (
+    <Line
+      type="stepAfter"
+      dataKey={valueOf}
+      stroke={look.colour}
+      strokeWidth={2}
+      {...(look.dash === undefined ? {} : { strokeDasharray: look.dash })}
+      dot={false}
+      activeDot={activeDot}
+      connectNulls={false}
+      isAnimationActive={false}
+    />
   );
 }
 
