@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { emptyInventory } from '../domain/cluster/inventory/inventory';
 import { maxTrendBytes, TrendHistory } from '../domain/cluster/trends/history';
 import { trendOf } from '../domain/cluster/trends/read';
 import { report } from './bench-results';
@@ -50,7 +51,8 @@ test.each([
   [9, 20, 3000],
   [100, 500, 10_000],
 ])('memory used by a day of trends: %i servers, %i accounts, %i streams', async (servers, accounts, streams) => {
-  const replay = new Replay();
+  // Without rules, which trends do not need.
+  const replay = new Replay(emptyInventory(), []);
   const took: number[] = [];
   const kept: TrendHistory[] = [];
   // In a call of its own, so that nothing but the list refers to the history.
