@@ -40,6 +40,20 @@ describe('a watch', () => {
     expect(watch.next()).toMatchObject({ seq: 2, rows: [{ handle: 1, row: b }], gone: [] });
   });
 
+  it('completes a change although the rows change faster than they are sent, then sends the latest', () => {
+    const watch = new TopicWatch(1, 'streams', {});
+    const rowsOf = (value: number) => new Map(Array.from({ length: 600 }, (_, key) => [String(key), row(value)]));
+    const first = [1, 2, 3].map((value) => {
+      watch.update(rowsOf(value));
+      return watch.next()!;
+    });
+    expect(first.map(({ last }) => last)).toEqual([false, false, true]);
+    const later = [];
+    while (watch.dirty) later.push(watch.next()!);
+    const sent = [first, later].map((patches) => patches.flatMap(({ rows }) => rows.map((one) => one.row)));
+    expect(sent).toEqual([[...rowsOf(1).values()], [...rowsOf(3).values()]]);
+  });
+
   it('reports removed rows and gives a new handle to a row that returns', () => {
     const watch = new TopicWatch(1, 'streams', {});
     watch.update(new Map([['a', row(1)]]));
@@ -62,7 +76,7 @@ describe('a watch', () => {
     expect(watch.dirty).toBe(false);
   });
 
-  it('merges changes while batches are queued, so that each row is sent in its latest state', () => {
+  it('sends what changed or went while batches were queued as a change of its own', () => {
     const watch = new TopicWatch(1, 'streams', {});
     const rows = new Map(Array.from({ length: 350 }, (_, i) => [String(i), row(i)]));
     watch.update(rows);
@@ -71,10 +85,9 @@ describe('a watch', () => {
     const gone = new Map(rows).set('349', late);
     gone.delete('0');
     watch.update(gone);
-    const second = watch.next();
-    expect(second?.gone).toEqual([0]);
-    expect(second?.rows).toHaveLength(100);
-    expect(second?.rows.at(-1)?.row).toBe(late);
+    expect(watch.next()).toMatchObject({ count: 350, gone: [], last: true });
+    expect(watch.next()).toMatchObject({ count: 349, gone: [0], rows: [{ handle: 349, row: late }], last: true });
+    expect(watch.dirty).toBe(false);
   });
 
   it('starts a new epoch on a new connection and resends everything', () => {

@@ -11,9 +11,11 @@ export class TopicWatch {
   readonly topic: TopicName;
   readonly filter: TopicFilter;
   readonly #sent = new Map<string, { readonly handle: number; readonly row: unknown }>();
-  #current: TopicRows = new Map();
-  /** The keys of the changed rows that no patch has had yet. `null`: the current rows have not been compared. */
-  #unsent: string[] | null = null;
+  #latest: TopicRows = new Map();
+  /** The rows of the change that is being sent, or was sent last. */
+  #current = this.#latest;
+  /** The keys of that change that no patch has had yet. */
+  #unsent: string[] = [];
   #nextHandle = 0;
   #epoch = 0;
   #seq = 0;
@@ -39,33 +41,36 @@ export class TopicWatch {
 
   /** `null`: the rows are not known yet, which is not the same as none. */
   update(rows: TopicRows | null): void {
-    if (rows === null || (rows === this.#current && !this.#fresh)) return;
-    this.#current = rows;
-    this.#unsent = null;
+    if (rows === null || (rows === this.#latest && !this.#fresh)) return;
+    this.#latest = rows;
     this.#dirty = true;
   }
 
   /** Starts a new epoch for a new connection. The page drops all rows. */
   restart(): void {
     this.#sent.clear();
-    this.#current = new Map();
-    this.#unsent = null;
+    this.#latest = new Map();
+    this.#current = this.#latest;
+    this.#unsent = [];
     this.#epoch += 1;
     this.#seq = 0;
     this.#fresh = true;
     this.#dirty = false;
   }
 
-  /** Builds the next patch from the current rows, which merges queued changes. `null`: nothing changed. */
+  /**
+   * Builds the next patch. `null`: nothing changed. The page shows only complete changes, so one that has begun is
+   * finished first, and those that came meanwhile are merged into the next.
+   */
   next(): PatchMessage | null {
-    const gone = this.#unsent === null ? this.#compare() : [];
-    const rows = (this.#unsent?.splice(0, maxRows) ?? []).map((key) => {
+    const gone = this.#unsent.length === 0 ? this.#compare() : [];
+    const rows = this.#unsent.splice(0, maxRows).map((key) => {
       const sent = { handle: this.#sent.get(key)?.handle ?? this.#nextHandle++, row: this.#current.get(key) };
       this.#sent.set(key, sent);
       return sent;
     });
-    const last = !this.#unsent?.length;
-    this.#dirty = !last;
+    const last = this.#unsent.length === 0;
+    this.#dirty = !last || this.#current !== this.#latest;
     if (rows.length === 0 && gone.length === 0 && !this.#fresh) return null;
     this.#fresh = false;
     this.#seq += 1;
@@ -76,6 +81,7 @@ export class TopicWatch {
 
   /** Queues the rows that have changed. Returns the handles of those that are gone. */
   #compare(): number[] {
+    this.#current = this.#latest;
     const unsent: string[] = [];
     let remaining = 0;
     this.#current.forEach((row, key) => {
