@@ -18,7 +18,24 @@ it('checks the accounts of all that ask at the same time, each once', async () =
   check.hear(accountId('HEARD'), clock.now());
   for (const account of accounts) check.check([account]);
   await clock.advance(0);
-  await clock.advance(echoTime);
   expect(asked).toEqual(['A', 'B']);
+  await clock.advance(echoTime);
   expect(accounts.map((account) => check.of(account).state)).toEqual(['received', 'missing', 'missing', 'missing']);
+});
+
+it('does not call advisories missing if a new subscription missed only the first', async () => {
+  const clock = fakeClock();
+  const subscribedAt = clock.now() + 100;
+  const check = new AdvisoryCheck({
+    clock,
+    ask: (account) => {
+      if (clock.now() >= subscribedAt) check.hear(account, clock.now());
+      return Promise.resolve('answered');
+    },
+    onError: (error) => expect.unreachable(String(error)),
+  });
+  check.check([accountId('A')]);
+  await clock.advance(0);
+  await clock.advance(echoTime);
+  expect(check.of(accountId('A')).state).toBe('received');
 });

@@ -83,14 +83,20 @@ export class AdvisoryCheck {
   }
 
   async #ask(account: AccountId): Promise<void> {
-    const { clock, ask } = this.#deps;
+    const { clock, ask, onError } = this.#deps;
     const asked = { ...this.#hearing(account), lastAt: clock.now() };
     this.#accounts.set(account, asked);
     const answer = await ask(account);
     // Without a request, silence only means that the account is idle.
     if (answer === 'silent' || (answer === 'unreachable' && asked.state === 'received')) return;
+    const isUnheard = () => this.#accounts.get(account) === asked;
+    // A new subscription may reach the responding server after the request.
+    if (answer === 'answered' && asked.state === 'unknown')
+      clock.after(echoTime / 3, () => {
+        if (isUnheard()) ask(account).catch(onError);
+      });
     clock.after(answer === 'answered' ? echoTime : 0, () => {
-      if (this.#accounts.get(account) === asked) this.#accounts.set(account, { ...asked, state: 'missing' });
+      if (isUnheard()) this.#accounts.set(account, { ...asked, state: 'missing' });
     });
   }
 

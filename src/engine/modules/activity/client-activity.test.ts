@@ -285,14 +285,14 @@ describe('a flood of API requests', () => {
 });
 
 describe('an account', () => {
-  it('is asked only while somebody looks, and lacks advisories if its response has none', async () => {
+  it('is asked only while somebody looks, and lacks advisories if two responses have none', async () => {
     const one = listening();
     await one.rows();
     expect(one.asked).toEqual([]);
     expect(one.coverage()).toMatchObject({ state: 'unknown' });
     await one.clock.advance(echoTime);
     expect(one.coverage()).toMatchObject({ state: 'missing' });
-    expect(one.asked).toEqual(['APP.$JS.API.INFO']);
+    expect(one.asked).toEqual(['APP.$JS.API.INFO', 'APP.$JS.API.INFO']);
   });
 
   it('is heard only since the connection came back', async () => {
