@@ -19,7 +19,7 @@ export type ToEngine =
   | { readonly type: 'watch'; readonly id: number; readonly topic: TopicName; readonly filter: TopicFilter }
   | { readonly type: 'unwatch'; readonly id: number }
   | { readonly type: 'visible'; readonly on: boolean }
-  /** The page has applied `n` patches. At most two are ever unacknowledged. */
+  /** The page has applied `n` patches. Only a few are ever unacknowledged. */
   | { readonly type: 'credit'; readonly n: number };
 
 export interface RequestMessage {

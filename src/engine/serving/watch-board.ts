@@ -9,10 +9,8 @@ const maxUnacknowledged = 2;
 /** The same for a watch's first patch, so that a new screen gets all its topics in one round trip. */
 const maxUnacknowledgedAtFirst = 8;
 
-/**
- * Small topics go first, so that a large one never delays the page's headline. Unlisted topics go before all others.
- */
-const order: readonly TopicName[] = [
+/** These go first, so that a large topic never delays the page's headline. Unlisted topics go before all others. */
+const urgent: readonly TopicName[] = [
   'cluster',
   'servers',
   'incidents',
@@ -20,6 +18,9 @@ const order: readonly TopicName[] = [
   'runSteps',
   'verifications',
   'runs',
+];
+/** These take turns with a patch each, because a list that changes faster than it is sent is always due. */
+const inTurn: readonly TopicName[] = [
   'firstStreams',
   'trend',
   'incidentRecords',
@@ -42,6 +43,7 @@ const order: readonly TopicName[] = [
   'readiness',
   'rowTrends',
 ];
+const order = [...urgent, ...inTurn];
 /** Topics that are still sent to a hidden page. */
 const whileHidden: readonly TopicName[] = ['cluster', 'activity', 'runSteps', 'runs'];
 
@@ -56,6 +58,7 @@ export interface WatchedTopic {
 export class WatchBoard {
   readonly #post: (patch: PatchMessage) => void;
   readonly #watches = new Map<number, TopicWatch>();
+  readonly #hadTurn = new Set<TopicWatch>();
   #view: EngineView | null = null;
   #unacknowledged = 0;
   #visible = true;
@@ -106,6 +109,7 @@ export class WatchBoard {
       if (this.#unacknowledged >= (watch.fresh ? maxUnacknowledgedAtFirst : maxUnacknowledged)) return;
       const patch = watch.next();
       if (!patch) continue;
+      if (inTurn.includes(watch.topic)) this.#hadTurn.add(watch);
       this.#unacknowledged += 1;
       this.#post(patch);
     }
@@ -115,6 +119,9 @@ export class WatchBoard {
     const due = [...this.#watches.values()].filter(
       ({ dirty, topic }) => dirty && (this.#visible || whileHidden.includes(topic)),
     );
-    return due.sort((a, b) => order.indexOf(a.topic) - order.indexOf(b.topic))[0];
+    if (due.every((watch) => this.#hadTurn.has(watch))) this.#hadTurn.clear();
+    return due
+      .filter((watch) => !this.#hadTurn.has(watch))
+      .sort((a, b) => order.indexOf(a.topic) - order.indexOf(b.topic))[0];
   }
 }
