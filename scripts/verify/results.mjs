@@ -7,7 +7,9 @@ import { root, run } from '../setup/run.mjs';
 /** @typedef {Readonly<Record<string, LastRun>>} LastRuns by the name of the part */
 
 const file = 'scripts/verify/results.json';
-const code = ['--', '.', `:!${file}`];
+/** The manual's figures come from these runs, so writing them down does not make the runs due again. */
+const figures = 'docs/reference/performance.md';
+const code = ['--', '.', `:!${file}`, `:!${figures}`];
 
 /** @returns {LastRuns} */
 export function readResults() {
@@ -20,7 +22,7 @@ export function keepResult(name, last) {
   writeFileSync(`${root}/${file}`, `${JSON.stringify(Object.fromEntries(all), null, 2)}\n`);
 }
 
-/** The last commit that changed more than the results, with a `+` if there are uncommitted changes, or no git. */
+/** The last commit that changed more than results and figures, with a `+` if there are uncommitted changes, or no git. */
 export async function currentCommit() {
   const { stdout: commit } = await run('git', ['log', '-1', '--format=%H', ...code]);
   const status = await run('git', ['status', '--porcelain', ...code]);
