@@ -7,6 +7,7 @@ import { accountId, domainName, streamKey, streamName } from '../domain/base/ids
 import type { Run, RunControl } from '../domain/runs/run';
 import type { CommandFactory } from '../engine/deps';
 import { sessionDispatch } from '../engine/dispatch';
+import { MaintenanceModule } from '../engine/modules/maintenance/module';
 import { maxActiveRuns } from '../engine/modules/sequences/module';
 import type { PatchMessage } from '../engine/protocol';
 import { memoryKnownClusterStore } from '../engine/storage/known-cluster-store';
@@ -229,6 +230,25 @@ describe('a maintenance', () => {
     await ann.ask('noteMaintenance', { ...note, id });
     expect(holder.view!.cluster.problems?.mutedServers).toEqual([]);
     expect(bob.runs()).toMatchObject([{ state: 'cancelled' }]);
+  });
+
+  it.each([
+    ['waits', false],
+    ['was interrupted', true],
+  ])('that %s is cancelled although a page notes its steps meanwhile', async (_, isRestarted) => {
+    const first = await service();
+    await first.ann.ask('noteMaintenance', note);
+    await first.advance(0);
+    const { holder, ann, bob } = isRestarted ? await service(first.disk) : first;
+    const run = bob.runs()[0]!;
+    const maintenance = holder.session!.modules.get(MaintenanceModule);
+    // The page sees the grant end, which undoes a step, before the mute has ended too.
+    const cancel = vi.spyOn(maintenance, 'cancel').mockImplementation(async () => {
+      await ann.ask('noteMaintenance', { ...note, id: run.id, progress: { done: 1, of: 6 } });
+    });
+    await bob.control(run, 'cancel');
+    expect(cancel).toHaveBeenCalledOnce();
+    expect(bob.runs()).toMatchObject([{ id: run.id, state: 'cancelled' }]);
   });
 });
 

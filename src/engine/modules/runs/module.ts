@@ -90,9 +90,11 @@ export class RunsModule implements EngineModule {
   }
 
   async control(id: string, control: RunControl, person: string | undefined): Promise<boolean> {
+    const driver = this.#entries.get(id)?.driver;
+    if (!driver || (await driver[control]?.(person)) === false) return false;
+    // Looked up again: the run may have been listed anew meanwhile, as a maintenance is at each of its steps.
     const entry = this.#entries.get(id);
-    if (!entry || (await entry.driver[control]?.(person)) === false) return false;
-    if (control === 'cancel' && phaseOfRun(entry.driver.status()) === 'idle') entry.closedAs = 'cancelled';
+    if (entry && control === 'cancel' && phaseOfRun(entry.driver.status()) === 'idle') entry.closedAs = 'cancelled';
     this.context.onChange();
     return true;
   }
