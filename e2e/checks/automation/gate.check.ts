@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { expect, test } from '@playwright/test';
 import { startCluster } from '../../../scripts/cluster/cluster.mjs';
@@ -25,15 +25,16 @@ test.afterEach(() => stopServices());
 
 /** Runs an example as it is. Its `ssh` and `kubectl` only ask for a restart and return, as `--no-block` would. */
 async function runExample(words: readonly string[], env: object, restart: (server: string) => Promise<void>) {
-  const info = test.info();
+  // Scripts run side by side, and a program cannot be written while it runs.
+  const folder = mkdtempSync(test.info().outputPath('bin-'));
   const programs = {
     conclave: `exec '${process.execPath}' '${serviceProgram}' "$@" 2>&1`,
     ssh: 'echo "restart $1"',
     kubectl: 'if [ "$1" = get ]; then echo 3; else echo "restart $3"; fi',
   };
   for (const [name, line] of Object.entries(programs))
-    writeFileSync(info.outputPath(name), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
-  const PATH = `${info.outputDir}:${process.env['PATH']}`;
+    writeFileSync(`${folder}/${name}`, `#!/bin/sh\n${line}\n`, { mode: 0o755 });
+  const PATH = `${folder}:${process.env['PATH']}`;
   const script = spawn('sh', words, { cwd: 'docs/operate/examples', env: { ...env, PATH } });
   const exit = once(script, 'close');
   for await (const line of createInterface(script.stdout)) {
