@@ -20,7 +20,8 @@ async function told(name: string): Promise<unknown> {
 }
 
 const check = (page: Page) => page.getByTestId('wizard-check');
-const outcome = (page: Page) => page.getByTestId('outcome');
+// The wizard stays in the document, hidden, while the screen of what it created loads.
+const outcome = (page: Page) => page.getByTestId('outcome').filter({ visible: true });
 const field = (page: Page, name: string) => page.getByTestId('wizard-step').getByLabel(name, { exact: true });
 const picture = (page: Page) => page.getByRole('list', { name: /^Example/ });
 
