@@ -241,7 +241,7 @@ describe('a maintenance', () => {
     await first.advance(0);
     const { holder, ann, bob } = isRestarted ? await service(first.disk) : first;
     const run = bob.runs()[0]!;
-    const maintenance = holder.session!.modules.get(MaintenanceModule);
+    const maintenance = holder.session!.modules!.get(MaintenanceModule);
     // The page sees the grant end, which undoes a step, before the mute has ended too.
     const cancel = vi.spyOn(maintenance, 'cancel').mockImplementation(async () => {
       await ann.ask('noteMaintenance', { ...note, id: run.id, progress: { done: 1, of: 6 } });
