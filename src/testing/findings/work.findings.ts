@@ -533,6 +533,10 @@ describe('on nats-server 2.10', concurrently, () => {
 
   it('streamStalled', async () => {
     const values = await prove('streamStalled', 'P2', 'REFUSED', async (app, name) => {
+      // Before that, the source's first request would only time out, which leaves no error.
+      await waitFor(() => app.request('$JS.edge1.API.INFO', '').then(Boolean, () => false), {
+        what: 'the leaf node has connected',
+      });
       await app.stream(name, { sources: [{ name: 'LATE', external: { api: '$JS.edge1.API' } }] });
       return () => app.request('$JS.edge1.API.STREAM.CREATE.LATE', { name: 'LATE' });
     });
