@@ -81,7 +81,7 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
       listOf(server).steps.find((one) => one.id === id)?.state;
     const becomes = (server: ServerName, id: ChecklistStep['id'], state: ChecklistStepState) =>
       waitFor(() => Promise.resolve(stateOf(server, id) === state), { what: `${id} ${state}`, timeoutMs: 60_000 });
-    return { page, row, picture, listOf, stateOf, becomes };
+    return { page, row, runs, picture, listOf, stateOf, becomes };
   }
 
   it('a server is restarted, and the next waits until it is back and all replicas are in sync', async () => {
@@ -111,7 +111,7 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
   }, 120_000);
 
   it('a server is decommissioned, with each step unlocked once the cluster shows the previous one as done', async () => {
-    const { page, row, picture, listOf, stateOf, becomes } = await looking();
+    const { page, row, runs, picture, listOf, stateOf, becomes } = await looking();
     const server = leaderOf(row('ONE'))!;
     await becomes(server, 'ready', 'done');
     expect(stateOf(server, 'stop')).toBe('locked');
@@ -144,6 +144,7 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
     expect(streams).toBe(0);
 
     await cluster.stop(server);
+    await runs.until(([one]) => one?.state.kind === 'ended' && one.sent.length === 0, 'the end of the evacuation');
     await becomes(server, 'remove', 'open');
     const target = { kind: 'server', name: server } as const;
     const removal = { kind: 'serverRemove', domain: hub, target, givenUp: { streams: 0, accounts: [] } } as const;

@@ -144,6 +144,7 @@ export class EvacuationDriver {
     try {
       while (!this.#ended && this.#isBusy()) {
         this.#act();
+        if (!this.#isBusy()) return;
         await this.#pause();
         await this.#reread();
       }

@@ -60,6 +60,15 @@ describe('the evacuation runner', () => {
     await until(() => verdict().kind === 'safe');
   });
 
+  it('allows another peer change as soon as it has ended', async () => {
+    const { driver, answerWith, move, until } = await session();
+    answerWith(accepted, move);
+    await driver.ask(start);
+    await until(() => driver.run?.state.kind === 'ended' && driver.run.sent.length === 0);
+    expect(await driver.ask({ ...start, server: serverName('n2') })).toBeNull();
+    driver.stop();
+  });
+
   it.each([
     ['start', 'ended', 4],
     ['cancel', 'cancelled', 0],

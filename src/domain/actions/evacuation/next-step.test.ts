@@ -43,6 +43,7 @@ describe('the next step of an evacuation', () => {
   it('hands over meta leadership first, with a limited number of attempts', () => {
     const known = evacuationOf(five.withMetaLeader('n1'));
     expect(step(known)).toEqual({ kind: 'stepDown' });
+    expect(step({ ...known, rows: [] })).toEqual({ kind: 'stepDown' });
     expect(step(known, aRun({ stepDowns: 3 }))).toEqual({ kind: 'stop', alarm: { kind: 'leadsMetaStill' } });
     const run = aRun({ sent: [keyOf('A')] });
     expect(step(evacuationOf(five.withMetaLeader('n1'), run), run)).toEqual({ kind: 'wait' });
@@ -80,6 +81,21 @@ describe('an alarm', () => {
     const late = changed(known.cluster, { n4: { presence: { kind: 'answering', late: { since } } } });
     expect(within(known, down)).toEqual({ kind: 'stop', alarm: { kind: 'serverSilent', server: 'n4' } });
     expect(within(known, late)).toEqual(within(known, known.cluster));
+  });
+
+  it.each([
+    ['n1', { kind: 'silent', since: 0 as never, announced: 'shutdown' }],
+    ['n1', { kind: 'answering', leaving: { since: null } }],
+    ['n5', { kind: 'silent', since: 0 as never, announced: null }],
+  ] as const)('does not keep a finished evacuation from ending: %s is %j', (name, presence) => {
+    const run = aRun({ streams: ['A', 'B', 'C'].map(keyOf) });
+    const after = (...moved: string[]) => {
+      const cluster = moved.reduce((left, stream) => left.changeStream(stream, { on: ['n2', 'n3', 'n4'] }), five);
+      const now = evacuationOf(cluster, run);
+      return within(now, changed(now.cluster, { [name]: { presence } }), run);
+    };
+    expect(after('A', 'B', 'C')).toEqual({ kind: 'end' });
+    expect(after('A', 'B').kind).toBe(presence.kind === 'silent' ? 'stop' : 'wait');
   });
 
   it('is raised for a meta group peer with an unknown name', () => {

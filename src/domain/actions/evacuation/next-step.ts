@@ -21,6 +21,8 @@ export type EvacuationStep =
 
 /** Decides the next step. Depends only on the model and on what has been started, so a pause does not change it. */
 export function nextStep(cluster: EvacuationCluster, { rows }: Evacuation, run: EvacuationRun): EvacuationStep {
+  // Before any alarm, because the server may be stopped as soon as it is empty.
+  if (rows.every(({ phase }) => phase.kind === 'gone') && isLedByAnother(cluster, run)) return { kind: 'end' };
   const moving = rows
     .filter(({ phase }) => phase.kind === 'moves' || phase.kind === 'fills')
     .map(({ stream }) => stream);
@@ -72,6 +74,11 @@ function isUnstable(cluster: EvacuationCluster, domain: DomainName): boolean {
   const meta = metaOf(cluster, domain);
   if (meta?.leadership.kind !== 'led') return true;
   return metaServersOf(cluster, meta).some(({ presence }) => !isInService(presence));
+}
+
+function isLedByAnother(cluster: EvacuationCluster, { server, domain }: EvacuationRun): boolean {
+  const leadership = metaOf(cluster, domain)?.leadership;
+  return cluster.link === 'live' && leadership?.kind === 'led' && leadership.by !== server;
 }
 
 function metaOf({ metas }: EvacuationCluster, domain: DomainName): MetaGroup | undefined {
