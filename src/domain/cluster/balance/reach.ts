@@ -102,7 +102,9 @@ export class Reach {
       (count, { latest }) => Math.max(count, acceptedBetween(now.stream, latest.streamAfter)),
       0,
     );
-    const atMost = excess(Math.max(approximate(state.messages), ofLeader), excess(least, underWay + arrived));
+    // A consumer may go on counting messages that a rollup has removed.
+    const inReach = config.other['allow_rollup_hdrs'] === true ? 0 : excess(least, underWay + arrived);
+    const atMost = excess(Math.max(approximate(state.messages), ofLeader), inReach);
     // One round alone may have met a batch of acks.
     this.unreachable = between(needs.length === 0 ? stored : Math.min(stored, this.#storedBefore), atMost);
     this.#storedBefore = stored;
