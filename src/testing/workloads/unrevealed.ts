@@ -1,3 +1,5 @@
+import { shortestPeriods } from '../../domain/replies/observation';
+import { takes } from './combinations';
 import { consumerCounts, transit } from './true-counts';
 import type { Diary, WorkerDiary } from './diary';
 import type { TrueTrouble } from './troubles';
@@ -12,7 +14,7 @@ export function whyUnrevealed(
   hasAdvisories: boolean,
   polls: readonly number[],
 ): string | null {
-  const { limit } = diary.combination;
+  const { limit, publisher } = diary.combination;
   const isFiltered = worker?.reader.filter.some((subject) => subject !== '*') === true;
   const redeliveries = (worker ? [worker] : diary.workers).reduce((sum, one) => sum + redeliveriesOf(one), 0);
 
@@ -28,7 +30,19 @@ export function whyUnrevealed(
     return 'arrivals within a filter are not counted';
   if (kind === 'refused' && limit === 'perSubjectNew' && count < diary.published.length)
     return 'neither refusals nor the messages of each subject are counted, and most writes found room';
+  if (kind === 'refused' && publisher === 'bursts' && longestFull(diary) < shortestPeriods.streams)
+    return 'the stream was full only between two polls';
   return null;
+}
+
+/** The longest time from a refusal until a removal may have made room (ms). */
+function longestFull({ combination, published, refusedAt, workers }: Diary): number {
+  const stored = published.filter(
+    ({ subject }) => combination.retention !== 'interest' || workers.some(({ reader }) => takes(reader, subject)),
+  );
+  const removals = stored.flatMap(({ removed }) => removed ?? []);
+  const roomAfter = (time: number) => Math.min(...removals.filter(({ to }) => to >= time).map(({ from }) => from));
+  return Math.max(...refusedAt.map((time) => roomAfter(time) - time));
 }
 
 /** The polls at which more was waiting than was delivered until the consumer or the stream's start had passed all of it. */
