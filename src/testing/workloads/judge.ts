@@ -79,6 +79,11 @@ export class WorkloadJudge {
         this.#count('bounds not revealed (the server counts a few removed messages as unprocessed)');
         truth.waiting = plus(truth.waiting, { least: 0, most: miscounted });
       }
+      if (diary.combination.replicas > 1 && balance.accepted.most < truth.accepted.least) {
+        this.#count('bounds not revealed (a delivery that is being replicated is in no count)');
+        const least = truth.accepted.least - (truth.delivered.most - truth.delivered.least);
+        truth.accepted = { ...truth.accepted, least };
+      }
       for (const flow of flows) this.#compare(diary, balance, flow, balance[flow], truth[flow]);
       return truth;
     });
