@@ -125,13 +125,13 @@ it.each([
 it.each([
   [false, 0],
   [true, 5],
-])('with allow_rollup_hdrs %s, at most %i of 5 messages that count as needed are out of reach', (allows, most) => {
+])('with allow_rollup_hdrs %s, at most %i of 5 messages that count as needed are out of reach', (rolls, bound) => {
   const [watch, reach] = [new Watch(() => []), new Reach()];
   const S = {
-    config: { retention: 'interest', other: { allow_rollup_hdrs: allows } } as const,
+    config: { retention: 'interest', other: { allow_rollup_hdrs: rolls } } as const,
     state: { messages: 5, firstSeq: 90, lastSeq: 100 },
     consumers: [worker({ delivered: position(98), ackFloor: position(80), ackPending: 3, pending: 2 })],
   };
   for (let poll = 0; poll < 4; poll += 1) enter(reach, watch.keep(work({ S }), 2000), 1);
-  expect(reach.unreachable).toEqual({ least: 0, most });
+  expect(reach.unreachable).toEqual({ least: 0, most: bound });
 });
