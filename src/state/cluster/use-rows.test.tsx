@@ -4,11 +4,12 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { TopicName } from '../../contract/contract';
 import { streamKey } from '../../domain/base/ids';
 import { protocolVersion, type FromEngine, type ToEngine } from '../../engine/protocol';
-import { aCluster } from '../../testing/builders';
+import { aCluster, at } from '../../testing/builders';
 import { modelOf } from '../../testing/replay';
 import { EngineClient } from '../engine/engine-client';
 import { EngineProvider } from '../engine/engine-context';
 import type { EngineListener } from '../engine/engine-port';
+import { useLateMarks } from './use-late-marks';
 import { useIsRecognised, useStoreKey } from './use-rows';
 import { useStream, useStreams } from './use-streams';
 
@@ -32,21 +33,24 @@ function start(topic: TopicName = 'streams') {
   };
   hear({ type: 'hello', protocol: protocolVersion, build: 'b', entry: 'full' });
   hear({ type: 'status', status: { ...closed, link: 'live' } });
-  let seq = 0;
-  const say = (...rows: readonly { readonly handle: number; readonly row: unknown }[]) => {
-    hear({
-      type: 'patch',
-      watch: 1,
-      topic,
-      epoch: 1,
-      seq: ++seq,
-      count: rows.length,
-      rows,
-      gone: [],
-      last: true,
-    });
-  };
-  return { client, heard: seen, say };
+  const seqs: Record<number, number> = {};
+  const sayOn =
+    (watch: number, topic: TopicName) =>
+    (...rows: readonly { readonly handle: number; readonly row: unknown }[]) => {
+      seqs[watch] = (seqs[watch] ?? 0) + 1;
+      hear({
+        type: 'patch',
+        watch,
+        topic,
+        epoch: 1,
+        seq: seqs[watch],
+        count: rows.length,
+        rows,
+        gone: [],
+        last: true,
+      });
+    };
+  return { client, heard: seen, say: sayOn(1, topic), sayOn };
 }
 
 const closed = {
@@ -66,6 +70,11 @@ function One({ name }: { readonly name: string }) {
 function Marks() {
   const reported = useStreams().rows.map(({ name, mark, health }) => `${name} ${mark} ${health}`);
   return <p>{reported.join(', ')}</p>;
+}
+function GreenStreams() {
+  const { rows } = useLateMarks(useStreams());
+  const green = rows.filter(({ mark }) => mark === 'ok').map(({ name }) => name);
+  return <p>{`green: ${green.sort().join(', ')}`}</p>;
 }
 function Key() {
   return <p>{`${useStoreKey() ?? 'no key'}, ${useIsRecognised() ? 'recognised' : 'open'}`}</p>;
@@ -126,6 +135,37 @@ describe('row hooks', () => {
     });
     expect(report).toEqual(['no key, open', '~1, recognised', '~1, open', '~2, recognised']);
     client.close();
+  });
+
+  describe("do not turn a late server's stream green again before its new row arrives", () => {
+    const cluster = aCluster().withServers('n1', 'n2', 'n3').withStream('HERE', ['n2']).withStream('THERE', ['n1']);
+    const killed = cluster.kill('n2');
+    const lateServer = [...cluster.poll(0), ...killed.nextPoll(2_000)];
+
+    it.each([
+      ['when the server is down', killed.nextPoll(4_000), 'green: THERE'],
+      ['when the connection falls silent', [{ kind: 'link', at: at(4_000), link: 'stale' } as const], 'green:'],
+    ])('%s', (_, next, expected) => {
+      const { client, say, sayOn } = start();
+      render(
+        <EngineProvider client={client}>
+          <GreenStreams />
+        </EngineProvider>,
+      );
+      say(...[...modelOf(cluster.poll(0), 100).streams.values()].map((row, handle) => ({ handle, row })));
+      const models = [
+        modelOf(cluster.poll(0), 100),
+        modelOf(lateServer, 2_100),
+        modelOf([...lateServer, ...next], 4_100),
+      ];
+      const [before, late, after] = models.map(({ link, rounds, summary }) => {
+        sayOn(2, 'cluster')({ handle: 0, row: { link, rounds: [...rounds.values()], summary } });
+        return screen.getByText(/green/).textContent.trim();
+      });
+      expect([before, late]).toEqual(['green: HERE, THERE', 'green: THERE']);
+      expect(after).toBe(expected);
+      client.close();
+    });
   });
 
   it('do not show rows from a lost engine as healthy', () => {

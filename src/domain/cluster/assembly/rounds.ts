@@ -2,29 +2,36 @@ import { keepMapIdentity } from '../../base/equality';
 import type { ServerName } from '../../base/ids';
 import type { RequestKind } from '../../replies/observation';
 import type { RoundModel } from '../model/cluster-model';
+import { isLate } from '../model/presence';
 import type { AssemblyContext } from './server-snapshots';
 
-/** The latest poll of each request, with the servers that did not respond. An interrupted poll lists none. */
+/**
+ * The latest poll of each request, with the servers that did not respond. An interrupted poll is no evidence for or
+ * against a server, so it lists only those that were late before it.
+ */
 export function assembleRounds(
   context: AssemblyContext,
   previous: ReadonlyMap<RequestKind, RoundModel> | undefined,
 ): ReadonlyMap<RequestKind, RoundModel> {
-  const known = [...context.snapshots.keys()];
+  const known = [...context.snapshots.values()];
   const fresh = new Map<RequestKind, RoundModel>();
   for (const [request, [latest]] of [...context.facts.rounds].sort(([a], [b]) => (a < b ? -1 : 1))) {
     if (!latest) continue;
     const { endedAt, undecodable, interrupted } = latest;
     const answered =
       context.facts.api && !interrupted ? withSighted(context, latest.answered) : [...latest.answered].sort();
-    const missing = interrupted ? [] : known.filter((name) => !answered.includes(name));
-    const late = missing.filter((name) => request === 'liveness' && context.snapshots.get(name)?.responding);
+    const missing = known.filter(({ name }) => !answered.includes(name));
+    const late = missing.filter(
+      ({ responding, ownPresence }) => request === 'liveness' && (interrupted ? isLate(ownPresence) : responding),
+    );
+    const unresponsive = interrupted ? [] : missing.filter((server) => !late.includes(server));
     fresh.set(request, {
       request,
       endedAt,
       expected: known.length,
       answered,
-      late,
-      unresponsive: missing.filter((name) => !late.includes(name)),
+      late: late.map(({ name }) => name),
+      unresponsive: unresponsive.map(({ name }) => name),
       undecodable,
       interrupted,
     });

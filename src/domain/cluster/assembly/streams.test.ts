@@ -460,6 +460,13 @@ describe('the polls of a model', () => {
     expect(cut.get('liveness')).toMatchObject({ interrupted: true, unresponsive: [], answered: [] });
   });
 
+  it('keep a late server late when interrupted', () => {
+    const killed = three.kill('n2');
+    const before = [...three.poll(0), ...killed.nextPoll(2_000)];
+    const cut = rounds([...before, ...killed.liveness(4_000, { answered: [], interrupted: true })], 4_100);
+    expect(cut.get('liveness')).toMatchObject({ interrupted: true, late: ['n2'], unresponsive: [] });
+  });
+
   it('list responses that could not be decoded', () => {
     const undecodable = [{ what: 'JSZ', reason: 'data: not an object', server: serverName('n2') }];
     expect(rounds([...three.poll(0), ...three.liveness(2_000, { undecodable })], 2_100).get('liveness')).toMatchObject({
