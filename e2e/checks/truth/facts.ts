@@ -8,10 +8,14 @@ const patience = 2_000;
 const underWay = 1_000;
 /** How long an upstream may be inactive before the server contacts it again (ms). */
 const originSilent = 10_000;
+/** How long a leader may go without hearing from a follower: two heartbeats and a half (ms). */
+const followerSilent = 2_500;
 
 interface Word {
   readonly lastSeq: number;
   readonly leads: boolean;
+  /** Whether it has lately heard from every other replica. Only a leader does. */
+  readonly reachesAll: boolean;
   /** When the least recently seen upstream was last seen; `null` if one was never seen. */
   readonly silentSince: number | null;
 }
@@ -22,11 +26,16 @@ interface Origin {
   readonly error?: unknown;
 }
 
+interface Follower {
+  /** Nanoseconds; 0 if this leader has never seen it. */
+  readonly active: number;
+}
+
 interface Detail {
   readonly name: string;
   readonly cluster?: {
     readonly leader?: string;
-    readonly replicas?: readonly unknown[];
+    readonly replicas?: readonly Follower[];
   };
   readonly mirror?: Origin;
   readonly sources?: readonly Origin[];
@@ -135,7 +144,8 @@ export class Facts {
     if (leader.silentSince !== null) this.#unheard.delete(stream);
     else if (!this.#unheard.has(stream)) this.#unheard.set(stream, Date.now());
     if (Date.now() - (leader.silentSince ?? this.#unheard.get(stream) ?? 0) > originSilent) return 'refusing';
-    return copies.some(({ lastSeq }) => lastSeq < this.#earlier(stream, leader.lastSeq)) ? 'behind' : 'well';
+    const isLagging = copies.some(({ lastSeq }) => lastSeq < this.#earlier(stream, leader.lastSeq));
+    return isLagging || !leader.reachesAll ? 'behind' : 'well';
   }
 
   /** The leader's earlier position, which followers should have reached by now. */
@@ -162,6 +172,7 @@ function wordOf({ cluster, state, mirror, sources = [] }: Detail, name: string):
   return {
     lastSeq: state.last_seq,
     leads: cluster?.leader === undefined ? !cluster?.replicas : cluster.leader === name,
+    reachesAll: (cluster?.replicas ?? []).every(({ active }) => active > 0 && active / 1e6 < followerSilent),
     silentSince: origins.some(({ active }) => active < 0) ? null : Math.min(now, ...silences),
   };
 }
