@@ -47,8 +47,9 @@ export class StreamingServer extends ServerProcess {
 
   async serves() {
     if (this.state !== 'running') return false;
-    const { state } = await this.monitor('/streaming/serverz', 2_000);
-    return state === 'FT_ACTIVE' || state === 'STANDALONE';
+    const { state, cluster_id: clusterId } = await this.monitor('/streaming/serverz', 2_000);
+    // Until it has started, every server reports STANDALONE without a cluster id.
+    return state === 'FT_ACTIVE' || (state === 'STANDALONE' && clusterId !== '');
   }
 
   /**

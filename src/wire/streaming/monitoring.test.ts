@@ -13,6 +13,11 @@ it('tells an active server from a standby, which has no cluster id', () => {
   expect(readServerz(bytesOf(standby.serverz))).toMatchObject({ clusterId: null, role: 'standby' });
 });
 
+it('does not take a server that is still starting for an active one', () => {
+  expect(readServerz(bytesOf({ ...standby.serverz, state: 'STANDALONE' }))).toMatchObject({ role: 'unknown' });
+  expect(readServerz(bytesOf({ ...active.serverz, state: 'STANDALONE' }))).toMatchObject({ role: 'active' });
+});
+
 it("fills in a standby's limits as the active server has", () => {
   expect(standby.storez.limits).not.toEqual(active.storez.limits);
   expect(readStorez(bytesOf(standby.storez))).toEqual(readStorez(bytesOf(active.storez)));

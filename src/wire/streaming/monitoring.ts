@@ -33,6 +33,11 @@ const roles: ReadonlyMap<string, StreamingServerReport['role']> = new Map([
   ['Candidate', 'standby'],
 ]);
 
+/** While it starts, every server reports `STANDALONE` without a cluster id, even one that will be a standby. */
+function roleOf(state: string, clusterId: string): StreamingServerReport['role'] {
+  return state === 'STANDALONE' && clusterId === '' ? 'unknown' : (roles.get(state) ?? 'unknown');
+}
+
 export const readServerz = jsonReader<StreamingServerReport>(
   v.pipe(
     v.object({
@@ -43,7 +48,7 @@ export const readServerz = jsonReader<StreamingServerReport>(
       clusterId: server.cluster_id || null,
       serverId: server.server_id,
       version: server.version,
-      role: roles.get(server.role ?? server.state) ?? 'unknown',
+      role: roleOf(server.role ?? server.state, server.cluster_id),
       isFaultTolerant: server.state.startsWith('FT_'),
       clients: server.clients,
     })),
