@@ -2,9 +2,9 @@ import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { size } from './scripts/test/sizes.mjs';
 
-const real = '**/*.real.test.{ts,mjs}';
+const real = '{src,scripts}/**/*.real.test.{ts,mjs}';
 const wholeConsole = 'src/**/console*.test.tsx';
-const streaming = '**/*.streaming.test.{ts,mjs}';
+const streaming = '{src,scripts}/**/*.streaming.test.{ts,mjs}';
 /** Only for `npm run verify`. */
 const seldom = size === 'verify' ? [] : ['**/*.verify.real.test.{ts,mjs}'];
 const cores = availableParallelism();
