@@ -3,7 +3,7 @@
 /** The actual state of a stream or consumer. */
 export type Fact =
   | 'well'
-  /** A replica lacked data that its leader had held for a while. */
+  /** A replica lacked data that its leader had held for a while, or its leader could not reach it. */
   | 'behind'
   /** A replica was down; the others kept working. */
   | 'reduced'
