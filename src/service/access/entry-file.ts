@@ -13,6 +13,15 @@ export interface EntryFormat<T> {
   readonly advice: string;
   /** A fault continues "Line 3 of the file…". It never quotes the line, which may hold a password. */
   readonly readLine: (line: string) => Result<readonly [name: string, entry: T], string>;
+  /** Finds the lines that are valid, but probably do not do what their author meant. */
+  readonly doubtsIn?: (file: EntryFile<T>) => readonly LineDoubt[];
+}
+
+export interface LineDoubt {
+  /** The index of the line. */
+  readonly at: number;
+  /** Continues "Line 3 of the file…", as a fault does, and ends with what to do. */
+  readonly text: string;
 }
 
 export type Entries<T> = ReadonlyMap<string, T>;
@@ -38,7 +47,7 @@ export function readEntryFile<T>(path: string, format: EntryFormat<T>): Result<E
     const content = line.replace(/(^|\s)#.*/, '').trim();
     if (content === '') continue;
     const fail = (fault: string, next = format.advice) =>
-      err({ problem: `Line ${String(at + 1)} of the ${format.what} ${path} ${fault}.`, next });
+      err({ problem: aboutLine(path, format.what, at, fault), next });
     const read = format.readLine(content);
     if (!read.ok) return fail(read.error);
     const [name, entry] = read.value;
@@ -57,7 +66,14 @@ export function watchEntries<T>(
 ): Result<Watched<Entries<T>>, StartFailure> {
   const read = () => {
     const file = readEntryFile(path, format);
-    return file.ok ? ok(file.value.entries) : file;
+    if (!file.ok) return file;
+    for (const { at, text } of format.doubtsIn?.(file.value) ?? [])
+      terminal.warn(aboutLine(path, format.what, at, text));
+    return ok(file.value.entries);
   };
   return watch({ paths: [path], read, meanwhile: 'Until it is corrected, it lets nobody in.' }, terminal);
+}
+
+function aboutLine(path: string, what: string, at: number, text: string): string {
+  return `Line ${String(at + 1)} of the ${what} ${path} ${text}.`;
 }

@@ -43,6 +43,15 @@ export function rightsIn(given: LineRoles, cluster: string): LineRights | undefi
   return given.get(cluster.normalize()) ?? given.get(null);
 }
 
+/** What both allow. Nothing, if either gives no role, or if they are for different accounts. */
+export function commonRights(one: LineRights | undefined, other: LineRights | undefined): LineRights | undefined {
+  if (one === undefined || other === undefined) return undefined;
+  const account = one.account ?? other.account;
+  if (account !== (other.account ?? account)) return undefined;
+  const { role } = roles.indexOf(one.role) < roles.indexOf(other.role) ? one : other;
+  return account === undefined ? { role } : { role, account };
+}
+
 function includes(more: LineRights, less: LineRights): boolean {
   return roles.indexOf(more.role) >= roles.indexOf(less.role) && (more.account ?? less.account) === less.account;
 }

@@ -2,27 +2,38 @@ import { roles, type Person } from '../../domain/session/access/roles';
 import { err, ok, type Result } from '../../lib/result';
 import type { Place } from '../http/place';
 import type { HttpRefusal } from './admission';
-import type { Entries, EntryFormat } from './entry-file';
+import type { Entries, EntryFile, EntryFormat, LineDoubt } from './entry-file';
 import { isName } from './grant';
-import { readLineRoles, rightsIn, type LineRights, type LineRoles } from './line-roles';
+import { looseName, namesMeant, strictName } from './line-names';
+import { commonRights, lineRolesText, readLineRoles, rightsIn, type LineRights, type LineRoles } from './line-roles';
 import { noRole, unreadable } from './refusals';
 import type { Watched } from './watched';
 
+interface RolesLine {
+  readonly given: LineRoles;
+  /** The name by which the line gives its role. See `line-names.ts`. */
+  readonly strict: string;
+  /** The names by which it limits a role. */
+  readonly loose: readonly string[];
+}
+
 /** The roles of the people whom a proxy or a provider names. Groups often contain colons, so the role follows the last. */
-export const rolesFile: EntryFormat<LineRoles> = {
+export const rolesFile: EntryFormat<RolesLine> = {
   what: 'roles file',
   advice:
     'Write each line as NAME:ROLE, @GROUP:ROLE, or *:ROLE for everyone who has signed in. ROLE@ACCOUNT is for one account, and LABEL=ROLE for one cluster.',
   readLine(line) {
     const at = line.lastIndexOf(':');
-    const name = line.slice(0, Math.max(at, 0)).trim();
+    const name = line.slice(0, Math.max(at, 0)).trim().normalize();
     if (name === '' || name === '@') return err('has no name before a ":"');
     const rights = readLineRoles(line.slice(at + 1));
-    return rights.ok ? ok([name.normalize(), rights.value]) : rights;
+    if (!rights.ok) return rights;
+    return ok([name, { given: rights.value, strict: strictName(name), loose: namesMeant(name).map(looseName) }]);
   },
+  doubtsIn,
 };
 
-export type RolesFile = Watched<Entries<LineRoles>>;
+export type RolesFile = Watched<Entries<RolesLine>>;
 
 /** Someone whom a proxy or a provider has signed in. */
 export interface NamedPerson {
@@ -44,14 +55,46 @@ export function personByRoles(named: NamedPerson, watched: RolesFile, { cluster 
 }
 
 /**
- * A person's own line counts, even if it gives less. Without one, of the lines of their groups and of `*`, the first
- * with the highest role does. Lines are never combined, so a role stays with its account.
+ * A person's own line counts, even if it gives less than their groups. Without one they get the role of their groups,
+ * but no more than any line allows that was probably meant for them.
  */
-function rightsOf({ name, groups }: NamedPerson, entries: Entries<LineRoles>, cluster: string): LineRights | undefined {
+function rightsOf({ name, groups }: NamedPerson, entries: Entries<RolesLine>, cluster: string): LineRights | undefined {
+  const [strict, loose] = [strictName(name), looseName(name)];
   // Otherwise a person could be named like a group.
-  const own = name.startsWith('@') ? undefined : entries.get(name);
-  if (own !== undefined) return rightsIn(own, cluster);
-  const keys = new Set(['*', ...groups.map((group) => `@${group}`)]);
-  const others = [...entries].filter(([key]) => keys.has(key)).flatMap(([, given]) => rightsIn(given, cluster) ?? []);
-  return others.toSorted((one, other) => roles.indexOf(other.role) - roles.indexOf(one.role))[0];
+  const lines = name.startsWith('@') ? [] : [...entries.values()];
+  const rightsBy = (matches: (line: RolesLine) => boolean) =>
+    lines.filter(matches).map(({ given }) => rightsIn(given, cluster));
+  const own = rightsBy((line) => line.strict === strict);
+  if (own.length > 0) return own.reduce(commonRights);
+  return rightsBy((line) => line.loose.includes(loose)).reduce(commonRights, groupRights(groups, entries, cluster));
 }
+
+/**
+ * Of the lines of these groups and of `*`, the first with the highest role counts. They are never combined, so a role
+ * stays with its account.
+ */
+function groupRights(groups: readonly string[], entries: Entries<RolesLine>, cluster: string): LineRights | undefined {
+  const keys = new Set(['*', ...groups.map((group) => `@${group}`)]);
+  const all = [...entries].filter(([key]) => keys.has(key)).flatMap(([, { given }]) => rightsIn(given, cluster) ?? []);
+  return all.toSorted((one, other) => roles.indexOf(other.role) - roles.indexOf(one.role))[0];
+}
+
+function doubtsIn({ entries, places }: EntryFile<RolesLine>): readonly LineDoubt[] {
+  const doubts: LineDoubt[] = [];
+  const seen = new Map<string, { readonly at: number; readonly roles: string }>();
+  for (const [name, { given, strict }] of entries) {
+    const line = { at: places.get(name) ?? 0, roles: lineRolesText(given) };
+    const earlier = seen.get(strict);
+    seen.set(strict, line);
+    if (!namesMeant(name).includes(name)) doubts.push({ at: line.at, text: decoratedName });
+    else if (earlier !== undefined && earlier.roles !== line.roles)
+      doubts.push({ at: line.at, text: repeatedAddress(earlier.at) });
+  }
+  return doubts;
+}
+
+const decoratedName =
+  'has quotes, unusual characters or more than one name before its role. Such a line can limit a person, but gives no role. Write the name by itself, as the provider or the proxy sends it';
+
+const repeatedAddress = (earlier: number) =>
+  `has the address of line ${String(earlier + 1)} in another case, with other roles. That person gets only what both lines allow. Remove one of them`;
