@@ -1,5 +1,6 @@
+import { clusterWith } from '../src/testing/released';
 import { nodeOf } from '../src/testing/scripted-server/cluster';
-import { clusterWith, releasedPath, releasedText } from '../src/testing/second-release';
+import { releasedPath, releasedText } from '../src/testing/second-release';
 import { expect, test } from './pages/test';
 import { goTo } from './support/console';
 import { startFrameService } from './support/frame-tokens';

@@ -1,76 +1,36 @@
-import { chmodSync, cpSync, readdirSync, utimesSync, writeFileSync } from 'node:fs';
+import { cpSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
-import type { AuditEntry } from '../domain/actions/audit/entry';
 import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
-import { nodeOf, type ScriptedCluster } from '../testing/scripted-server/cluster';
-import { startScriptedServer } from '../testing/scripted-server/scripted-server';
-import { clusterWith, releasedJson, releasedPath, releasedText, type ReleasedStream } from '../testing/second-release';
+import { clusterWith } from '../testing/released';
+import {
+  bodiesExcept,
+  contexts,
+  copyOfRelease,
+  expectRows,
+  login,
+  proxied,
+  serve,
+  urlOf,
+} from '../testing/released-service';
+import { nodeOf } from '../testing/scripted-server/cluster';
+import {
+  auditEntries,
+  historyItems,
+  releasedJson,
+  releasedPath,
+  releasedText,
+  streamsIn,
+} from '../testing/second-release';
 import secrets from '../testing/second-release/secrets.json';
-import { openServicePage } from '../testing/service-page';
-import { temporaryFolder } from '../testing/state-folder';
 import { startReceiver } from '../testing/webhook-receiver';
-import { readCommandLine } from './command-line';
-import { readSetup } from './read-setup';
-import { startService } from './start-service';
-import type { LogFacts } from './terminal';
 
 const soonAfter = new Date('2026-12-30T11:05:00Z');
 const orders = streamKey(domainName(''), accountId('APP'), streamName('ORDERS'));
-const login = { user: 'admin', password: 'of-this-test' };
 const asAdministrator = { authorization: `Bearer ${secrets.tokens.backend}` };
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['Date'], now: soonAfter, shouldAdvanceTime: true }));
 afterAll(() => void vi.useRealTimers());
-
-const textsIn = (folder: string, ending = '') =>
-  readdirSync(releasedPath(folder))
-    .filter((name) => name.endsWith(ending))
-    .map((name) => releasedText(`${folder}/${name}`));
-
-function streamsIn(folder: string): readonly ReleasedStream[] {
-  return textsIn(`${folder}/inventory`).flatMap((text) => (JSON.parse(text) as { streams: ReleasedStream[] }).streams);
-}
-
-function historyItems(part: string): readonly object[] {
-  return textsIn('state/history', `.${part}.json`).flatMap((text) => (JSON.parse(text) as { items: object[] }).items);
-}
-
-/** Waits until each of `expected` matches some row. */
-async function expectRows(rows: () => readonly unknown[], ...expected: readonly object[]): Promise<void> {
-  const matches = (row: unknown, one: object) => {
-    try {
-      expect(row).toMatchObject(one);
-      return true;
-    } catch {
-      return false;
-    }
-  };
-  const missing = () => expected.filter((one) => !rows().some((row) => matches(row, one)));
-  expect(expected).not.toEqual([]);
-  await expect.poll(missing, { timeout: 30_000 }).toEqual([]);
-}
-
-/** Git keeps neither modes nor times, and a sign-in is as old as its file. */
-function copyOfRelease(): string {
-  const folder = temporaryFolder();
-  cpSync(releasedPath(''), folder, { recursive: true });
-  for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
-    chmodSync(join(folder, name), 0o700);
-    utimesSync(join(folder, name), soonAfter, soonAfter);
-  }
-  return folder;
-}
-
-async function urlOf(cluster: ScriptedCluster): Promise<string> {
-  const server = await startScriptedServer({ cluster, login });
-  onTestFinished(() => server.close());
-  // The cause of the advice that was accepted.
-  const lazySync = '"jetstream":{"config":{"sync_interval":120000000000}},';
-  const spoiler = (text: string) => text.replace('"config_digest"', `${lazySync}$&`);
-  server.switches.spoil.push({ pattern: '$SYS.REQ.SERVER.*.VARZ', spoiler });
-  return server.urls[0]!;
-}
 
 /** Both clusters as that release left them, except that `core` is gone. */
 function releasedClusters(stagingStream = 'AFTER') {
@@ -86,51 +46,8 @@ function releasedClusters(stagingStream = 'AFTER') {
   return { staging, prod };
 }
 
-async function contexts(folder: string, clusters = releasedClusters()): Promise<readonly string[]> {
-  const args = [];
-  for (const [label, cluster] of Object.entries(clusters)) {
-    const file = join(folder, `${label}.json`);
-    writeFileSync(file, JSON.stringify({ url: await urlOf(cluster), ...login }), { mode: 0o600 });
-    args.push(`--context=${file}`);
-  }
-  return args;
-}
-
-async function serve(folder: string, args: readonly string[], env: NodeJS.ProcessEnv) {
-  const pagesFolder = temporaryFolder();
-  writeFileSync(join(pagesFolder, 'index.html'), '<head>');
-  writeFileSync(join(pagesFolder, 'main.js'), 'today');
-  const warnings: unknown[] = [];
-  const warn = (text: unknown, facts?: LogFacts) => {
-    if (facts?.event !== 'incident' && facts?.event !== 'refusal') warnings.push(text);
-  };
-  const terminal = { say: () => undefined, warn, explain: warn };
-  const line = readCommandLine([
-    ...args,
-    ...['passwords', 'tokens', 'roles'].map((name) => `--auth-${name}=${join(folder, name)}`),
-    '--auth-header=X-Forwarded-Email',
-    '--auth-groups-header=X-Forwarded-Groups',
-    '--proxy-from=127.0.0.1',
-    '--port=0',
-  ]);
-  const setup = line.ok ? readSetup(line.value, env, { build: 'today', pagesFolder }, terminal) : line;
-  const started = setup.ok ? await startService(setup.value, terminal) : setup;
-  if (!started.ok) throw new Error(started.error.problem);
-  const { url, port, stateFolder, stop } = started.value;
-  onTestFinished(stop);
-  return {
-    port,
-    stateFolder,
-    warnings,
-    open: (label: string, headers: Record<string, string> = asAdministrator, query = '') =>
-      openServicePage(`${url}/clusters/${label}/engine?build=today${query}`, headers),
-    ask: (method: string, path: string, headers: Record<string, string>, body: string | null = null) =>
-      fetch(`${url}/clusters/prod${path}`, { method, body, headers: { origin: url, ...headers } }),
-  };
-}
-
 async function serveRelease({ format = 'json', clusters = releasedClusters() } = {}) {
-  const folder = copyOfRelease();
+  const folder = copyOfRelease(releasedPath(''), soonAfter);
   const receiver = await startReceiver();
   onTestFinished(receiver.close);
   const args = [
@@ -145,11 +62,8 @@ async function serveRelease({ format = 'json', clusters = releasedClusters() } =
 describe('the state folder of the second release', { timeout: 120_000 }, () => {
   it('gives back its audit log, history, expected assets and decisions', async () => {
     const { open, warnings } = await serveRelease();
-    const page = await open('prod');
-    const audited = textsIn('state/audit')
-      .flatMap((text) => text.trimEnd().split('\n'))
-      .map((line) => JSON.parse(line) as AuditEntry);
-    await expectRows(page.watch('audit'), ...audited.filter(({ end }) => end !== null));
+    const page = await open('prod', asAdministrator);
+    await expectRows(page.watch('audit'), ...auditEntries());
     await expectRows(
       page.watch('activity'),
       ...historyItems('activity').map((row) => ({ ...row, id: expect.any(String) as unknown })),
@@ -203,25 +117,16 @@ describe('the state folder of the second release', { timeout: 120_000 }, () => {
     ['ORDERS', 'metaStepDown'],
     ['AFTER', 'serverReload'],
   ])('has two keys under one label, and finds that of the cluster with %s', async (stagingStream, kind) => {
-    const page = await (await serveRelease({ clusters: releasedClusters(stagingStream) })).open('staging');
+    const page = await (
+      await serveRelease({ clusters: releasedClusters(stagingStream) })
+    ).open('staging', asAdministrator);
     await expectRows(page.watch('audit'), { command: { kind }, actor: { person: 'admin' } });
   });
 
   it('lets in its people and walls, with the same rights', async () => {
-    const { open, ask, port } = await serveRelease();
+    const { ask, signIn, withPassword, cookie, who } = await serveRelease();
     const { passwords, tokens, cookies, walls, unusedCode } = secrets;
-    const cookie = (value: string, kind = '') => ({ cookie: `conclave-${port}${kind}=${value}` });
-    const signIn = async (body: string, type = 'text/plain', query = '') => {
-      const { headers } = await ask('POST', `/session${query}`, { 'content-type': type }, body);
-      return { cookie: headers.get('set-cookie')?.split(';')[0] ?? '' };
-    };
-    const password = (name: keyof typeof passwords) =>
-      signIn(JSON.stringify({ kind: 'password', name, password: passwords[name] }), 'application/json');
-    const proxied = (name: string, groups: string) => ({ 'x-forwarded-email': name, 'x-forwarded-groups': groups });
-    const who = async (headers: Record<string, string>, query = '') => {
-      const { person } = await open('prod', headers, query);
-      return [person?.name, person?.role, person?.account].join(' ').trim();
-    };
+    const password = (name: keyof typeof passwords) => withPassword(name, passwords[name]);
 
     expect(await who(await password('admin'))).toBe('admin administrator');
     expect(await who(await password('tenant'))).toBe('tenant operator APP');
@@ -250,34 +155,31 @@ describe('the state folder of the second release', { timeout: 120_000 }, () => {
     'delivers its waiting messages with all their fields: %s',
     async (format) => {
       const { receiver, ask } = await serveRelease({ format });
-      const bodiesExcept = (...varying: readonly string[]) => {
-        const revive = (key: string, value: unknown): unknown => (varying.includes(key) ? expect.any(String) : value);
-        return (JSON.parse(releasedText(`webhook/${format}.json`), revive) as object[]).flat();
-      };
+      const bodies = releasedText(`webhook/${format}.json`);
       const received = () => receiver.accepted().flat();
-      await expectRows(received, ...bodiesExcept('endsAt').slice(0, 3));
+      await expectRows(received, ...bodiesExcept(bodies, 'endsAt').slice(0, 3));
       await ask('POST', '/webhook', asAdministrator);
-      await expectRows(received, ...bodiesExcept('endsAt', 'id', 'incident', 'start', 'startsAt').slice(3));
+      await expectRows(received, ...bodiesExcept(bodies, 'endsAt', 'id', 'incident', 'start', 'startsAt').slice(3));
     },
   );
 
   it('keeps the address of a cluster without a context', async () => {
-    const folder = copyOfRelease();
+    const folder = copyOfRelease(releasedPath(''), soonAfter);
     const state = join(folder, 'bare');
     for (const file of ['state/conclave-state.json', 'other-folders/cluster-id.json'])
       cpSync(releasedPath(file), join(state, basename(file)));
     const args = [`--state=${state}`, `--server=${await urlOf(clusterWith(3, []))}`];
     const { open } = await serve(folder, args, { NATS_USER: login.user, NATS_PASSWORD: login.password });
     const { id } = releasedJson('other-folders/cluster-id.json') as { id: string };
-    await expectRows((await open(id)).watch('cluster'), { name: 'C1' });
+    await expectRows((await open(id, asAdministrator)).watch('cluster'), { name: 'C1' });
   });
 
   it('keeps its people in the same default folder, whichever cluster is named first', async () => {
-    const folder = copyOfRelease();
+    const folder = copyOfRelease(releasedPath(''), soonAfter);
     const home = join(folder, 'conclave', 'prod');
     cpSync(releasedPath('state/conclave-state.json'), join(home, 'conclave-state.json'));
     writeFileSync(join(home, 'home.json'), releasedText('other-folders/home.json').replace('/state', folder));
-    const { stateFolder } = await serve(folder, await contexts(folder), { XDG_STATE_HOME: folder });
+    const { stateFolder } = await serve(folder, await contexts(folder, releasedClusters()), { XDG_STATE_HOME: folder });
     expect(stateFolder).toBe(home);
   });
 });

@@ -12,10 +12,12 @@ export async function openServicePage(url: string, headers: Readonly<Record<stri
   onTestFinished(() => socket.terminate());
   const codec = new Codec();
   const watches: Map<number, unknown>[] = [];
+  const responses: ((message: unknown) => void)[] = [];
   const hello = new Promise<Person | undefined>((resolve) => {
     socket.on('message', (data: Buffer, isBinary) => {
       const message = (isBinary ? codec.decode(data) : JSON.parse(data.toString())) as FromEngine;
       if (message.type === 'hello') resolve(message.person);
+      if (message.type === 'res') responses[message.id - 1]!(message);
       if (message.type !== 'patch') return;
       const rows = watches[message.watch - 1]!;
       if (message.seq === 1) rows.clear();
@@ -27,6 +29,9 @@ export async function openServicePage(url: string, headers: Readonly<Record<stri
   await once(socket, 'open');
   return {
     person: await hello,
+    /** Resolves with the service's response, whether it has a `value` or an `error`. */
+    request: (op: string, args: unknown) =>
+      new Promise((resolve) => socket.send(codec.encode({ type: 'req', id: responses.push(resolve), op, args }))),
     /** Returns a function that gives the current rows. */
     watch<Name extends TopicName>(topic: Name, filter: TopicFilter = {}) {
       const rows = new Map<number, Topics[Name]>();
