@@ -6,6 +6,8 @@ import type { Place } from '../http/place';
 import { watchEntries } from './entry-file';
 import { personByRoles, rolesFile } from './roles-file';
 
+const inProd = { cluster: { labelInRoles: 'prod' } } as unknown as Place;
+
 function open(...lines: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'conclave-roles-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -15,7 +17,7 @@ function open(...lines: string[]) {
   const watched = watchEntries(path, rolesFile, { warn: (text) => void warnings.push(text.replace(path, 'FILE')) });
   if (!watched.ok) throw new Error(watched.error.problem);
   const rightsOf = (name: string, ...groups: string[]) => {
-    const person = personByRoles({ name, groups }, watched.value, { cluster: { labelInRoles: 'prod' } } as Place);
+    const person = personByRoles({ name, groups }, watched.value, inProd);
     return person.ok ? [person.value.role, person.value.account].filter(Boolean).join('@') : 'no role';
   };
   return { rightsOf, warnings, path };

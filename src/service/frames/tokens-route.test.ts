@@ -6,6 +6,7 @@ import { ok } from '../../lib/result';
 import { requestFrom } from '../../testing/http-request';
 import type { Admission } from '../access/admission';
 import { proxyWay } from '../access/proxy-way';
+import { rolesFile } from '../access/roles-file';
 import type { Place } from '../http/place';
 import { serviceLog } from '../log/service-log';
 import type { ServedCluster } from '../served-cluster';
@@ -44,7 +45,8 @@ function setUp(label: string | null = null) {
 it('refuses to issue for an administrator whom a proxy admitted, who may still revoke', async () => {
   const proxies = new BlockList();
   proxies.addAddress('127.0.0.1');
-  const roles = () => ok(new Map([['bob', new Map([[null, { role: 'administrator' } as const]])]]));
+  const line = rolesFile.readLine('bob:administrator');
+  const roles = () => ok(new Map(line.ok ? [line.value] : []));
   const way = proxyWay({ userHeader: 'user', groupsHeader: undefined, groupsSeparator: ',', roles }, proxies, {
     warn: vi.fn(),
   });
