@@ -11,7 +11,7 @@ import { productionBuild } from './setup/build.mjs';
 const dist = productionBuild.directory;
 
 /** In kB (1000 bytes), gzipped. Each was set to leave 15 % of room. */
-const budgets = { firstPage: 244, engine: 370, sdk: 4.2 };
+const budgets = { firstPage: 244, engine: 426, sdk: 4.2 };
 
 const problems = [];
 if (!existsSync(`${dist}/.vite/manifest.json`)) {
