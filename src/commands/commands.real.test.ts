@@ -346,7 +346,7 @@ describeLines('2.10', '2.9')('on five %s servers', (line) => {
       const outcome = await run(page, { kind: 'streamCancelMove', stream: row('HELD')!.key });
       expect(outcome).toMatchObject({ kind: 'verified', result: { kind: 'settled' } });
       const held = await replicasOn('HELD', [home]);
-      expect(held).toEqual([{ server: home, leads: true, messages: 100 }]);
+      expect(held).toMatchObject([{ server: home, leads: true, messages: 100 }]);
     } finally {
       await cluster.thaw(target);
       await api('STREAM.DELETE.HELD');

@@ -1,4 +1,5 @@
 import type { Command, Outcome } from '../domain/actions/commands/command';
+import { asStepOfRun } from '../domain/actions/preconditions/copy-risk';
 import type { StreamKey } from '../domain/base/ids';
 import { runAudited } from './audited';
 import type { PipelineDeps } from './deps';
@@ -16,7 +17,7 @@ export async function runWithLockHeld(
   command: Command,
   isCancelled: () => boolean = () => false,
 ): Promise<Outcome> {
-  const plan = await planUnattended(deps, command);
+  const plan = asStepOfRun(await planUnattended(deps, command));
   if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };
   return runAudited(deps, plan, () => runCommand(deps, plan, isCancelled));
 }

@@ -38,9 +38,11 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
   const locks = memoryLocks();
   const commands = () => Promise.resolve(createCommands);
   const { api } = operate(line, () => cluster, commands);
+  // Before 2.15, an evacuation leaves out R1 streams.
+  const fewest = isAtLeast(line, 2, 15) ? 1 : 2;
   const streams = Array.from({ length: size }, (_, index) => ({
     name: `S${String(index)}`,
-    replicas: index % 3 === 0 ? 1 : 3,
+    replicas: index % 3 === 0 ? fewest : 3,
   }));
 
   beforeAll(async () => {
@@ -49,7 +51,7 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
     for (const [index, { name, replicas }] of streams.entries()) {
       await api(`STREAM.CREATE.${name}`, { name, subjects: [`${name}.>`], num_replicas: replicas });
       if (index % 2 === 1) continue;
-      for (const own of replicas === 1 ? [1] : [1, 3])
+      for (const own of new Set([1, replicas]))
         await api(`CONSUMER.DURABLE.CREATE.${name}.C${String(own)}`, {
           stream_name: name,
           config: { durable_name: `C${String(own)}`, ack_policy: 'explicit', num_replicas: own },

@@ -44,3 +44,8 @@ it('a run moves no replica of a stream that lacks another', () => {
   const permitIn = (cluster: typeof servers) => withStepChecks({ model: () => seen(cluster) }, plan).permit.kind;
   expect([on('n1', 'n2', 'n3'), on('n1', 'n2', 'n3').kill('n2')].map(permitIn)).toEqual(['allowed', 'refused']);
 });
+
+it('a run takes no risk that a person would have to accept', () => {
+  const { permit } = withStepChecks({ model: () => seen(on('n3')) }, { ...plan, risk: 'crashDuringMove' });
+  expect(permit).toEqual({ kind: 'refused', reason: 'crashDuringMove' });
+});

@@ -2,6 +2,7 @@
 import type { Outcome, Plan } from '../domain/actions/commands/command';
 import { noPreflightResult } from '../domain/actions/commands/preflight';
 import { isFullyReplicated } from '../domain/actions/evacuation/plan';
+import { asStepOfRun } from '../domain/actions/preconditions/copy-risk';
 import { verdictOf, verifyDeadlineOf } from '../domain/actions/rules/actions';
 import type { DurationMs } from '../domain/base/time';
 import { sleep } from '../lib/waiting';
@@ -10,13 +11,16 @@ import { cancelIfLeaderless } from './evacuation-send';
 
 const lookEvery: DurationMs = 500;
 
-/** A person may move a replica to repair its stream. A run moves only those of streams that can spare one. */
+/**
+ * A person may move a replica to repair its stream, or accept a risk. A run takes no risk, and moves only replicas of
+ * streams that can spare one.
+ */
 export function withStepChecks({ model }: Pick<PipelineDeps, 'model'>, plan: Plan): Plan {
   const { command, permit } = plan;
   const stream = command.kind === 'streamMove' && permit.kind === 'allowed' && model()?.streams.get(command.stream);
   return stream && !isFullyReplicated(stream)
     ? { ...plan, permit: { kind: 'refused', reason: 'othersIncomplete' } }
-    : plan;
+    : asStepOfRun(plan);
 }
 
 /** Waits for a copy that outlasts the action's own deadline, by the usual polls. Takes back a move that ends leaderless. */

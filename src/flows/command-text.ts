@@ -22,7 +22,8 @@ export function commandTargetName({ command, basis }: Pick<Plan, 'command' | 'ba
 }
 
 /** Returns the text that the user must type to confirm; `null` if none. */
-export function confirmationText({ command, effect, basis }: Plan): string | null {
+export function confirmationText({ command, effect, basis, risk }: Plan): string | null {
+  if (risk !== undefined && 'stream' in command) return streamPlace(command.stream).name;
   if (effect.kind === 'quorumLowers') return effect.cluster;
   if (command.kind === 'streamScale') return command.replicas === 1 ? streamPlace(command.stream).name : null;
   if (command.kind === 'streamDelete') return streamPlace(command.stream).name;

@@ -1,6 +1,7 @@
 import { accountOf } from '../domain/actions/commands/account-of';
 import type { Command, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
+import { isCopyRisk } from '../domain/actions/preconditions/copy-risk';
 import type { StreamKey } from '../domain/base/ids';
 import { isNotResponding } from '../domain/cluster/model/presence';
 import { useAccountNames } from '../state/account/use-account-names';
@@ -16,8 +17,10 @@ import { MoreAccessLink } from '../widgets/coverage';
 import { Status } from '../widgets/status';
 import { AccountSignIn } from './access/account-sign-in';
 import { MissingAccess } from './access/missing-access';
+import { BackupFirst } from './backup-first';
 import { isBlocked, lacksAccess } from './blocked';
 import { ConsequenceTable } from './consequence-table';
+import { CopyRiskNotice } from './copy-risk-notices';
 import { describeEffect } from './effect-text';
 import { ReplaceInstead } from './replacement/replace-instead';
 import { VerifyFirst } from './verification/verify-first';
@@ -41,6 +44,9 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
   return (
     <div className="flex flex-col gap-3">
       {permit.kind === 'refused' && <Refused command={plan.command} reason={permit.reason} />}
+      {plan.risk !== undefined && 'stream' in plan.command && (
+        <BackupFirst stream={plan.command.stream} risk={plan.risk} />
+      )}
       <ConsequenceTable
         consequences={describeEffect(t, plan, nameOf)}
         lost={effect.kind === 'serverGoes' ? effect.lost : []}
@@ -82,6 +88,7 @@ function Refused({ command, reason }: { readonly command: Command; readonly reas
   const hasTenantWording = moreAccess === null && (reason === 'noAccess' || reason === 'tooFewServers');
   if (reason === 'needsSystemUser' || reason === 'serversUnknown')
     return <Notice tone="warn" title={t(`refusals:${reason}`)} actions={<MoreAccessLink href={moreAccess} />} />;
+  if (isCopyRisk(reason)) return <CopyRiskNotice risk={reason} />;
   return (
     <Notice
       tone="warn"

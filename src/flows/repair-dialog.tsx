@@ -1,14 +1,17 @@
 import { useState, type ReactNode } from 'react';
-import { backupCommands } from '../domain/account/backup/commands';
-import { streamPlace, type StreamKey } from '../domain/base/ids';
+import { CopyRisks, isCrashRisk } from '../domain/actions/preconditions/copy-risk';
+import type { StreamKey } from '../domain/base/ids';
+import { useServers } from '../state/cluster/use-rows';
+import { useStream } from '../state/cluster/use-streams';
 import { useMay } from '../state/sign-in/use-person';
 import { literal } from '../text/literal';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
-import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
+import { BackupFirst } from './backup-first';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts';
 import { ConfirmationFields } from './confirmation-fields';
+import { CopyRiskNotice } from './copy-risk-notices';
 import { useCommandRun } from './use-command-run';
 import { VerifyButton } from './verification/verify-button';
 
@@ -27,9 +30,6 @@ export interface RepairDialogProps {
  */
 export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogProps) {
   const { t } = useTranslation();
-  const [single, setSingle] = useState(false);
-  const [isRebuilt, setRebuilt] = useState(false);
-  const mayVerify = useMay('verifyReplicas');
   return (
     <Dialog
       place="drawer"
@@ -40,37 +40,43 @@ export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogPr
     >
       <div className="flex flex-col gap-4">
         <p>{t('actions:repair.lead', { replicas })}</p>
-        <Notice
-          tone="warn"
-          title={t('actions:repair.backup')}
-          code={{
-            text: backupCommands(streamPlace(stream)).backup,
-            label: t('actions:repair.backup'),
-            copy: t('ui:copy'),
-            copied: t('ui:copied'),
-          }}
-        >
-          {t('actions:repair.backupHow')}
-        </Notice>
-        <Step title={t('actions:repair.first')}>
-          <Scale stream={stream} replicas={1} onVerified={() => setSingle(true)} />
-        </Step>
-        <Step title={t('actions:repair.second', { replicas })}>
-          {single ? (
-            <Scale stream={stream} replicas={replicas} onVerified={() => setRebuilt(true)} />
-          ) : (
-            <p className="text-text-3">{t('actions:repair.locked')}</p>
-          )}
-        </Step>
-        {isRebuilt && mayVerify && (
-          <Step title={t('verify:after')}>
-            <div>
-              <VerifyButton streams={[stream]} />
-            </div>
-          </Step>
-        )}
+        <Steps stream={stream} replicas={replicas} />
       </div>
     </Dialog>
+  );
+}
+
+function Steps({ stream, replicas }: Pick<RepairDialogProps, 'stream' | 'replicas'>) {
+  const { t } = useTranslation();
+  const [single, setSingle] = useState(false);
+  const [isRebuilt, setRebuilt] = useState(false);
+  const mayVerify = useMay('verifyReplicas');
+  const row = useStream(stream);
+  const servers = useServers().rows;
+  // Nobody should discard replicas before they know about the second step. Later, that step's own plan tells them.
+  const risk = row && !single ? new CopyRisks(servers).of(row, { kind: 'scale', kept: 1, size: replicas }) : null;
+  if (risk !== null && !isCrashRisk(risk)) return <CopyRiskNotice risk={risk} />;
+  return (
+    <>
+      {!single && <BackupFirst stream={stream} risk={risk ?? undefined} />}
+      <Step title={t('actions:repair.first')}>
+        <Scale stream={stream} replicas={1} onVerified={() => setSingle(true)} />
+      </Step>
+      <Step title={t('actions:repair.second', { replicas })}>
+        {single ? (
+          <Scale stream={stream} replicas={replicas} onVerified={() => setRebuilt(true)} />
+        ) : (
+          <p className="text-text-3">{t('actions:repair.locked')}</p>
+        )}
+      </Step>
+      {isRebuilt && mayVerify && (
+        <Step title={t('verify:after')}>
+          <div>
+            <VerifyButton streams={[stream]} />
+          </div>
+        </Step>
+      )}
+    </>
   );
 }
 

@@ -57,6 +57,7 @@ export interface StreamSpec {
   /** Override the defaults of the state and the configuration. */
   readonly bytes?: number;
   readonly maxBytes?: number;
+  readonly retention?: ReportedStreamConfig['retention'];
 }
 
 export interface ServerSpec {
@@ -432,11 +433,15 @@ export function streamState(lastSeq: Count): StreamState {
   };
 }
 
-export function streamConfig({ name, replicas }: Pick<StreamSpec, 'name' | 'replicas'>): ReportedStreamConfig {
+export function streamConfig({
+  name,
+  replicas,
+  retention = 'limits',
+}: Pick<StreamSpec, 'name' | 'replicas' | 'retention'>): ReportedStreamConfig {
   return {
     subjects: [`${name}.>`],
     description: '',
-    retention: 'limits',
+    retention,
     storage: 'file',
     replicas,
     maxMessages: 'unlimited',

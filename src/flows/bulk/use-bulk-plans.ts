@@ -1,10 +1,11 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { bulkCommand, type BulkAction } from '../../domain/actions/balance/bulk';
 import type { Command, Plan } from '../../domain/actions/commands/command';
+import { asStepOfRun } from '../../domain/actions/preconditions/copy-risk';
 import type { DurationMs } from '../../domain/base/time';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import type { OpError } from '../../domain/session/access/errors';
-import type { Result } from '../../lib/result';
+import { ok, type Result } from '../../lib/result';
 import { useCommand } from '../../state/actions/use-command';
 
 /** A new object is planned anew. */
@@ -38,7 +39,7 @@ export function useBulkPlans(order: BulkOrder): readonly PlannedStream[] {
           answer = await ask();
         }
         if (ended.signal.aborted) return;
-        all.push({ stream, answer });
+        all.push({ stream, answer: answer.ok ? ok(asStepOfRun(answer.value)) : answer });
         setMade({ of: order, planned: [...all] });
       }
     })();

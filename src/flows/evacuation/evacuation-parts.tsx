@@ -5,6 +5,7 @@ import type {
   EvacuationRun,
 } from '../../domain/actions/evacuation/evacuation';
 import { maxConcurrentMoves } from '../../domain/actions/evacuation/next-step';
+import { streamsAtRisk } from '../../domain/actions/evacuation/plan';
 import { evacuateSince } from '../../domain/actions/preconditions/min-versions';
 import type { ServerName } from '../../domain/base/ids';
 import { isAtLeast } from '../../domain/base/version';
@@ -15,6 +16,7 @@ import { Notice } from '../../ui/notice';
 import { Segmented } from '../../ui/segmented';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
+import { StreamsAtRisk } from '../copy-risk-notices';
 import { countByPhase, describeEvacuationAlarm, describeRemaining } from './evacuation-text';
 
 interface KnownProps {
@@ -50,7 +52,8 @@ export function Progress({ known: { rows }, run }: KnownProps) {
   const tally = countByPhase(rows);
   const state = run?.state.kind ?? (tally.moving > 0 ? 'found' : 'plan');
   const tallyText = t('evacuate:tally', tally);
-  const staying = rows.filter(({ phase }) => phase.kind === 'stays').length;
+  const atRisk = streamsAtRisk(rows);
+  const homeless = rows.filter(({ phase }) => phase.kind === 'stays').length - atRisk.length;
   return (
     <div className="flex flex-col gap-2">
       <p
@@ -82,8 +85,9 @@ export function Progress({ known: { rows }, run }: KnownProps) {
           {describeEvacuationAlarm(t, run.state.alarm, nameOf)}
         </Notice>
       )}
-      {staying > 0 && (
-        <Notice tone="warn" title={t('evacuate:blocked', { count: staying })}>
+      <StreamsAtRisk streams={atRisk} />
+      {homeless > 0 && (
+        <Notice tone="warn" title={t('evacuate:blocked', { count: homeless })}>
           {t('evacuate:blockedBody')}
         </Notice>
       )}

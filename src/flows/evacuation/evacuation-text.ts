@@ -6,6 +6,7 @@ import type {
   EvacuationVerdict,
 } from '../../domain/actions/evacuation/evacuation';
 import { alarmIn } from '../../domain/actions/evacuation/next-step';
+import { isCopyRisk } from '../../domain/actions/preconditions/copy-risk';
 import { streamPlace, type DomainName, type StreamKey } from '../../domain/base/ids';
 import type { EvacuationAnswer } from '../../state/actions/use-evacuation';
 import { formatDuration, formatShare } from '../../text/format';
@@ -39,9 +40,8 @@ export function describeEvacuationPhase(
 }
 
 function describeStayReason(t: Translate, why: Extract<EvacuationPhase, { kind: 'stays' }>['why']): string {
-  return why.kind === 'tags'
-    ? t('evacuate:stay.tags', { tags: formatList(why.tags.map(literal)) })
-    : t(`evacuate:stay.${why.kind}`);
+  if (why.kind === 'tags') return t('evacuate:stay.tags', { tags: formatList(why.tags.map(literal)) });
+  return t(`evacuate:stay.${isCopyRisk(why.kind) ? 'atRisk' : why.kind}`);
 }
 
 function describeCatchUp(t: Translate, filling: Extract<EvacuationPhase, { kind: 'fills' }>['filling']): string {

@@ -4,6 +4,7 @@ import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '..
 import { useAccountNames } from '../../state/account/use-account-names';
 import type { HostQuestion } from '../../state/frame';
 import { literal, shorten } from '../../text/literal';
+import { joinSentences } from '../../text/locale';
 import { useTranslation, type MessageKey, type MessageValues, type Translate } from '../../ui/translate';
 import { commandMessageKey, commandTargetPath } from '../../widgets/command-text';
 import { commandTargetName } from '../command-text';
@@ -33,7 +34,9 @@ function pathOf(target: Target): readonly string[] {
 }
 
 export function commandQuestion(t: Translate, plan: Plan, nameOf: (account: string) => string): HostQuestion {
-  return { action: plan.command.kind, summary: summaryOf(t, plan, named(commandTargetPath(plan.command, nameOf))) };
+  const summary = summaryOf(t, plan, named(commandTargetPath(plan.command, nameOf)));
+  const risk = plan.risk === undefined ? '' : t(`moves:risk.${plan.risk}`);
+  return { action: plan.command.kind, summary: joinSentences([summary, risk]) };
 }
 
 function summaryOf(t: Translate, plan: Plan, target: string): string {

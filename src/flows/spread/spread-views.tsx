@@ -13,10 +13,12 @@ import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 import { stepStatus } from '../../widgets/step-status';
 import { StreamPath } from '../bulk/bulk-rows';
+import { StreamsAtRisk } from '../copy-risk-notices';
 
 const row = 'flex flex-wrap items-baseline justify-between gap-x-3 border-t border-line py-1.5';
 
-export function SpreadPlanView({ plan: { moves, before, after, isEven, unfit } }: { readonly plan: SpreadPlan }) {
+export function SpreadPlanView({ plan }: { readonly plan: SpreadPlan }) {
+  const { moves, before, after, isEven, unfit, atRisk } = plan;
   const { t } = useTranslation();
   const count = moves.length;
   const bytes = formatBytes(moves.reduce((sum, { stream }) => sum + bytesOfReplica(stream), 0));
@@ -24,7 +26,9 @@ export function SpreadPlanView({ plan: { moves, before, after, isEven, unfit } }
   const notes = [
     count > 0 && t('moves:spread.how'),
     elections > 0 && t('moves:spread.elections', { count: elections }),
-    !isEven && t(count < maxReplicaMoves ? 'moves:spread.uneven' : 'moves:spread.more'),
+    !isEven && count >= maxReplicaMoves && t('moves:spread.more'),
+    // Streams that are left out may be the whole reason.
+    !isEven && count < maxReplicaMoves && atRisk.length === 0 && t('moves:spread.uneven'),
     unfit > 0 && t('moves:spread.unfit', { count: unfit }),
   ].filter((note) => note !== false);
   return (
@@ -47,6 +51,7 @@ export function SpreadPlanView({ plan: { moves, before, after, isEven, unfit } }
           {note}
         </p>
       ))}
+      {(count > 0 || !isEven) && <StreamsAtRisk streams={atRisk} />}
       {count > 0 && (
         <details>
           <summary className="py-0.5 text-text-2">{t('runs:steps')}</summary>

@@ -19,13 +19,14 @@ export interface MonitoredReplica {
   readonly server: ServerName;
   readonly leads: boolean;
   readonly messages: number;
+  readonly consumers: number;
 }
 
 interface Jsz {
   readonly account_details?: readonly {
     readonly stream_detail?: readonly {
       readonly name: string;
-      readonly state: { readonly messages: number };
+      readonly state: { readonly messages: number; readonly consumer_count: number };
       readonly cluster?: { readonly leader?: string };
     }[];
   }[];
@@ -75,7 +76,8 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
       const detail = details.find((stream) => stream.name === name);
       if (!detail) continue;
       const leads = detail.cluster?.leader === server;
-      found.push({ server: serverName(server), leads, messages: detail.state.messages });
+      const { messages, consumer_count: consumers } = detail.state;
+      found.push({ server: serverName(server), leads, messages, consumers });
     }
     return found;
   }

@@ -1,13 +1,12 @@
 import { approximate } from '../../base/count';
 import type { ServerName, StreamKey } from '../../base/ids';
-import { allAtLeast } from '../../base/version';
 import type { ServerModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { isFullyReplicated } from '../evacuation/plan';
 import { ReplicaPlacer } from '../evacuation/replica-placer';
-import { isSingleReplicaAtRisk, leaderOf, peersOf } from '../preconditions/group';
-import { durableMoveSince } from '../preconditions/min-versions';
+import { CopyRisks, moveOfOne, type StreamAtRisk } from '../preconditions/copy-risk';
+import { leaderOf, peersOf } from '../preconditions/group';
 
 export interface ReplicaMove {
   readonly stream: StreamModel;
@@ -27,8 +26,10 @@ export interface SpreadPlan {
   readonly after: ReadonlyMap<ServerName, ReplicaLoad>;
   /** Afterwards, the servers of each cluster differ by one replica at most. */
   readonly isEven: boolean;
-  /** Streams that are left out, because they are not in sync or a move could lose them. */
+  /** Streams that are left out, because they are not in sync. */
   readonly unfit: number;
+  /** Streams that are left out, because moving them could lose messages. */
+  readonly atRisk: readonly StreamAtRisk[];
 }
 
 /** Per plan. Further moves are planned afterwards, from fresh data. */
@@ -44,8 +45,12 @@ export const bytesOfReplica = ({ state }: StreamModel) => approximate(state?.byt
  */
 export function planSpread({ servers, streams }: Pick<EvacuationCluster, 'servers' | 'streams'>): SpreadPlan {
   const peers = servers.filter(takesReplicas);
-  const keepsMoved = allAtLeast(servers, durableMoveSince);
-  const fit = streams.filter((stream) => isFullyReplicated(stream) && !isSingleReplicaAtRisk(stream, keepsMoved));
+  const risks = new CopyRisks(servers);
+  const inSync = streams
+    .filter(isFullyReplicated)
+    .map((stream) => ({ stream, risk: risks.of(stream, moveOfOne(stream)) }));
+  const fit = inSync.flatMap(({ stream, risk }) => (risk === null ? [stream] : []));
+  const atRisk = inSync.flatMap(({ stream, risk }) => (risk === null ? [] : [{ stream, risk }]));
   const draft = new SpreadDraft(peers, streams, fit);
   const before = new Map(draft.loads);
   const moves: ReplicaMove[] = [];
@@ -54,7 +59,7 @@ export function planSpread({ servers, streams }: Pick<EvacuationCluster, 'server
     moves.push(move);
   }
   const isEven = peers.every((server) => draft.surplusOf(server).replicas < 2);
-  return { moves, before, after: draft.loads, isEven, unfit: streams.length - fit.length };
+  return { moves, before, after: draft.loads, isEven, unfit: streams.length - inSync.length, atRisk };
 }
 
 export function replicaLoads({

@@ -126,7 +126,7 @@ function stepsUntilBack(
     if (step.id !== 'whole') return [step];
     if (choices.mode !== 'offline') return [{ ...step, id: 'ready' }, impact];
     const { ready, replicas } = evacuationSteps(cluster, server, run);
-    // Replicas that no other server can take stay, and the next step names what stops because of that.
+    // Replicas that the evacuation leaves out stay, and the next step names what stops because of that.
     const moved: ChecklistStep =
       replicas.state === 'blocked' || isDown(server) ? { ...replicas, state: 'skipped' } : replicas;
     return [moved.state === 'busy' ? ready : { ...step, id: 'ready' }, moved, impact];

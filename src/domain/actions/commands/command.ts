@@ -14,7 +14,7 @@ import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConnectionFacts } from '../../replies/servers';
 import type { AssetCommand, AssetEffect } from './asset-commands';
-import type { RefusalReason } from './refusal';
+import type { CrashRisk, RefusalReason } from './refusal';
 
 /**
  * An action's parameters, as data. Every kind goes through the same pipeline: permit, plan, confirm, pre-flight check,
@@ -216,6 +216,8 @@ export interface Plan {
   readonly madeAt: LocalMs;
   /** Its checks rest on what the leader says of the other replicas, and on no server's free space. */
   readonly isByLeader?: true;
+  /** The person who confirms the plan accepts this risk. A run does not take it. */
+  readonly risk?: CrashRisk;
   /** Set if the audit stream is required, and is not expected to store the entry. */
   readonly auditOutage?: AuditOutage;
 }

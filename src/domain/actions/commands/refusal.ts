@@ -1,3 +1,6 @@
+/** On these servers, a crash while the stream is being copied can lose all its messages. */
+export type CrashRisk = 'crashDuringMove' | 'crashDuringScaling';
+
 /** Why an action is refused. Each reason has its own message. */
 export type RefusalReason =
   | 'readOnly'
@@ -75,6 +78,10 @@ export type RefusalReason =
   | 'calledOff'
   /** A crash after the move could lose the only replica; see `durableMoveSince`. */
   | 'onlyCopyAtRisk'
+  /** The new replicas of an interest stream would discard messages; see `interestCopyFaultSince`. */
+  | 'interestAtRisk'
+  /** Only a step of a run is refused for these. */
+  | CrashRisk
   /** A server started too recently. */
   | 'serverYoung'
   /** Another action on this cluster is not verified yet, in this tab or another one of this browser. */

@@ -9,6 +9,7 @@ import type {
 } from '../../cluster/model/cluster-model';
 import type { DesiredFacts } from '../../replies/raft';
 import type { Outcome } from '../commands/command';
+import type { CopyRisk } from '../preconditions/copy-risk';
 
 /** The rows that an evacuation is planned from. Available to pages as well as the engine. */
 export interface EvacuationCluster {
@@ -28,10 +29,13 @@ export type StayReason =
   /** Replicas must differ in a unique tag, and no unused value is left. */
   | { readonly kind: 'uniqueTag' }
   | { readonly kind: 'noRoom' }
-  /** It is the only replica, and this server version could lose it after a move. */
-  | { readonly kind: 'onlyCopyAtRisk' }
   /** Several of these reasons, or another one. */
   | { readonly kind: 'noneFits' };
+
+/** The servers could lose messages by moving the replica. */
+interface UnsafeMove {
+  readonly kind: CopyRisk;
+}
 
 /** Why a replica cannot be moved yet. */
 export type WaitReason = 'turn' | 'noLeader' | 'changing' | 'incomplete' | 'unread';
@@ -46,7 +50,7 @@ export interface CatchUpProgress {
 
 export type EvacuationPhase =
   | { readonly kind: 'waits'; readonly why: WaitReason }
-  | { readonly kind: 'stays'; readonly why: StayReason }
+  | { readonly kind: 'stays'; readonly why: StayReason | UnsafeMove }
   /** The move is requested, and the old replica still exists. `desired`: the leader's progress (2.15). */
   | { readonly kind: 'moves'; readonly desired: DesiredFacts | null; readonly filling: CatchUpProgress | null }
   /** The old replica is gone and the new one is still catching up: up to 2.10 the old one is removed first. */

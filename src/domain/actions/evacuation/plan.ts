@@ -1,9 +1,8 @@
 import { approximate } from '../../base/count';
 import type { DomainName, ServerName } from '../../base/ids';
-import { allAtLeast } from '../../base/version';
 import type { ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isChanging, isInSync, isSingleReplicaAtRisk, leaderOf } from '../preconditions/group';
-import { durableMoveSince } from '../preconditions/min-versions';
+import { CopyRisks, isCopyRisk, moveOfOne, type StreamAtRisk } from '../preconditions/copy-risk';
+import { isChanging, isInSync, leaderOf } from '../preconditions/group';
 import type {
   CatchUpProgress,
   Evacuation,
@@ -27,15 +26,22 @@ export function evacuation(
 ): Evacuation {
   const began = new Set(run?.streams);
   const placer = new ReplicaPlacer(cluster.servers);
-  const keepsMoved = allAtLeast(cluster.servers, durableMoveSince);
+  const risks = new CopyRisks(cluster.servers);
   const rows: EvacuationRow[] = [];
   for (const stream of cluster.streams) {
     if (stream.domain !== domain) continue;
     const replica = replicaOn(stream, server);
-    if (replica) rows.push(rowHere(stream, server, run, { fit: placer, keepsMoved }));
+    if (replica) rows.push(rowHere(stream, server, run, { placer, risks }));
     else if (began.has(stream.key)) rows.push({ stream, phase: phaseGone(stream), leads: false, candidates: [] });
   }
   return { rows, verdict: evacuationVerdict(cluster, server, rows) };
+}
+
+/** The streams that stay on the server because moving them could lose messages. */
+export function streamsAtRisk(rows: readonly EvacuationRow[]): readonly StreamAtRisk[] {
+  return rows.flatMap(({ stream, phase }) =>
+    phase.kind === 'stays' && isCopyRisk(phase.why.kind) ? [{ stream, risk: phase.why.kind }] : [],
+  );
 }
 
 function replicaOn({ replicas }: StreamModel, server: ServerName): ReplicaModel | undefined {
@@ -46,7 +52,7 @@ function rowHere(
   stream: StreamModel,
   server: ServerName,
   run: EvacuationRun | null,
-  { fit: placer, keepsMoved }: { readonly fit: ReplicaPlacer; readonly keepsMoved: boolean },
+  { placer, risks }: { readonly placer: ReplicaPlacer; readonly risks: CopyRisks },
 ): EvacuationRow {
   const leads = leaderOf(stream) === server;
   const moving = isMovingOff(stream, server) || run?.sent.includes(stream.key) === true;
@@ -60,8 +66,9 @@ function rowHere(
   }
   // The row already shows the target.
   if (isChanging(stream)) return { stream, leads, candidates: [], phase: { kind: 'waits', why: 'changing' } };
-  if (isSingleReplicaAtRisk(stream, keepsMoved))
-    return { stream, leads, candidates: [], phase: { kind: 'stays', why: { kind: 'onlyCopyAtRisk' } } };
+  const risk = risks.of(stream, moveOfOne(stream));
+  if (risk !== null && placer.candidates(stream, server).length > 0)
+    return { stream, leads, candidates: [], phase: { kind: 'stays', why: { kind: risk } } };
   const candidates = placer.place(stream, server);
   const failed = run?.failed.find(({ stream: key }) => key === stream.key);
   if (failed) return { stream, leads, candidates, phase: { kind: 'failed', outcome: failed.outcome } };

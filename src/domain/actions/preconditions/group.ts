@@ -80,14 +80,6 @@ export function isChanging({ group, replicas, configuredReplicas }: StreamModel)
 }
 
 /**
- * Whether a crash of the target server could lose a moved stream. `keepsMoved`: all servers are at least
- * `durableMoveSince`.
- */
-export function isSingleReplicaAtRisk({ replicas }: StreamModel, keepsMoved: boolean): boolean {
-  return replicas.length < 2 && !keepsMoved;
-}
-
-/**
  * Replicas are permanently missing, as after a removal without a replacement (up to 2.10), and the rest have a leader.
  */
 export function isUnderReplicated({ group, replicas, configuredReplicas }: StreamModel): boolean {

@@ -9,7 +9,10 @@ export const preferredSince: Version = { major: 2, minor: 11, patch: 0, pre: '' 
 /** The first version with RELOAD, KICK and LDM for one server; older ones do not respond. */
 export const serverCallsSince: Version = { major: 2, minor: 10, patch: 0, pre: '' };
 
-/** From this version on, the vote of a peer with an empty log does not elect a leader. */
+/**
+ * From this version on, the vote of a peer with an empty log does not elect a leader. Before it, the new replicas of a
+ * stream that is being scaled can take over while they are still empty.
+ */
 export const emptyVoteIgnoredSince: Version = { major: 2, minor: 12, patch: 0, pre: '' };
 
 /** The first version with META.RESCUE. */
@@ -37,6 +40,16 @@ export const moveTagsSince: Version = { major: 2, minor: 11, patch: 0, pre: '' }
  * minutes, before the meta group stores a snapshot. Replicas added by scaling are not affected.
  */
 export const durableMoveSince: Version = { major: 2, minor: 10, patch: 9, pre: '' };
+
+/** Before this version, an R1 stream can end up on its new server without its messages if the old one crashes. */
+export const crashSafeMoveSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
+
+/**
+ * From this version on, including its pre-releases, a new replica of an interest stream can run without the stream's
+ * consumers and discard messages as unwanted. No fixed version is known: 2.15.4 still does it.
+ * https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_cluster.go#L10858
+ */
+export const interestCopyFaultSince: Version = { major: 2, minor: 15, patch: 0, pre: '0' };
 
 /**
  * From this version on, a backup is an archive of messages, and a restore creates the consumers before it reads the

@@ -13,7 +13,7 @@ import type { Command, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 import { evacuationClusterOf } from '../evacuation/evacuation';
 import { alarmIn } from '../evacuation/next-step';
-import { evacuation } from '../evacuation/plan';
+import { evacuation, streamsAtRisk } from '../evacuation/plan';
 import { isChanging, peersOf } from '../preconditions/group';
 import { evacuateSince } from '../preconditions/min-versions';
 
@@ -22,7 +22,7 @@ type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
 /**
  * Moves all replicas off a live server with one request. The server has no safeguards: if no other server fits, it
  * drops replicas (R3 to 2, R5 on five servers to 4) and leaves those pinned by tags (2.15.1). So this is allowed only
- * if every stream has a target.
+ * if every stream has a target, and is safe to move.
  */
 export const serverEvacuate: Action<ServerEvacuate> = {
   needs: 'system',
@@ -71,7 +71,10 @@ function refusal(model: ClusterModel, command: ServerEvacuate, context: PermitCo
   for (const stream of model.streams.values()) if (stream.domain === domain && isChanging(stream)) return 'changing';
   const leaving = [...model.streams.values()].filter((stream) => peersOf(stream).includes(name));
   if (leaving.some((stream) => hasDamagedLeader(context.comparisons, stream))) return 'leaderDamaged';
-  const phases = rowsOf(model, command).map(({ phase }) => phase);
+  const rows = rowsOf(model, command);
+  const [unsafe] = streamsAtRisk(rows);
+  if (unsafe !== undefined) return unsafe.risk;
+  const phases = rows.map(({ phase }) => phase);
   // The server has more streams than have been loaded.
   if (server.totals === null || server.totals.streams > phases.length) return 'dataTooOld';
   if (phases.some(({ kind }) => kind === 'stays')) return 'streamsStay';

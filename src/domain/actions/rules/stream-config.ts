@@ -1,21 +1,15 @@
 import { streamKey, streamName, type StreamKey } from '../../base/ids';
 import { isSystemMade } from '../../base/system-streams';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import type { ConfigComparison } from '../../config/schema/compare-config';
-import {
-  allServersSupport,
-  commonRefusal,
-  type Action,
-  type PermitContext,
-  type Verification,
-} from '../commands/action';
+import { commonRefusal, type Action, type PermitContext, type Verification } from '../commands/action';
 import type { Command, Effect } from '../commands/command';
 import { nameInConfig } from '../commands/config-name';
 import { noPreflightResult, type PreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
-import { basisOf, isChanging, isInSync, isSingleReplicaAtRisk, peersOf } from '../preconditions/group';
-import { durableMoveSince } from '../preconditions/min-versions';
+import { scaling, withCopyRisk, type PeerChange } from '../preconditions/copy-risk';
+import { basisOf, isChanging, isInSync, peersOf } from '../preconditions/group';
 import { administrationRefusal } from './administration';
 import { assetPlan, configRefusal, type AssetParts } from './asset';
 import { forwardsToServers } from './forwarding';
@@ -53,7 +47,7 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);
     const comparison = comparisonIn(context);
-    return assetPlan(command, command.stream, context, {
+    const plan = assetPlan(command, command.stream, context, {
       reason: updateRefusal(model, command, comparison, context),
       basis: { ...(stream ? basisOf(stream) : { leader: null, members: [] }), asked: currentConfigText(comparison) },
       effect: changesEffect(comparison),
@@ -61,6 +55,7 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
         comparison?.body == null ? null : { tokens: ['STREAM', 'UPDATE', stream?.name ?? ''], body: comparison.body },
       cli: comparison?.cli ?? '',
     });
+    return stream && comparison?.moves ? withCopyRisk(plan, model, stream, peerChangeOf(stream, comparison)) : plan;
   },
   verdict: (model, { basis, effect }, { stream: key }, preflight): Verification => {
     const verdict = verifyConfig(preflight, basis.asked);
@@ -172,12 +167,26 @@ function updateRefusal(
   if (comparison.body === null || comparison.problems.length > 0) return 'configInvalid';
   if (comparison.changes.length === 0) return 'unchanged';
   if (comparison.seals && isSystemMade(key)) return 'systemMade';
+  // A stream that is set back to Interest retention too early would lose messages on the replicas that are still new.
+  if ((comparison.moves || switchesInterest(comparison)) && isChanging(stream)) return 'changing';
   if (!comparison.moves) return null;
-  if (isChanging(stream)) return 'changing';
   if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
-  if (comparison.replicas === comparison.replicasNow)
-    return isSingleReplicaAtRisk(stream, allServersSupport(model, durableMoveSince)) ? 'onlyCopyAtRisk' : null;
+  if (comparison.replicas === comparison.replicasNow) return null;
   return replicasRefusal(model, stream, comparison.replicasNow, comparison.replicas);
+}
+
+/** For a new placement the servers choose all peers again, so none is sure to stay. Removing a placement moves none. */
+function peerChangeOf(stream: StreamModel, comparison: ConfigComparison): PeerChange {
+  const { changes, replicas: size, replicasNow } = comparison;
+  const removesPlacement = changes.some(({ field, after }) => field === 'placement' && after === null);
+  const isMove = size === replicasNow && !removesPlacement;
+  const change: PeerChange = isMove ? { kind: 'move', kept: 0, size } : scaling(stream, size);
+  return { ...change, switchesInterest: switchesInterest(comparison) };
+}
+
+/** The retention can only be changed between Limits and Interest. */
+function switchesInterest({ changes }: ConfigComparison): boolean {
+  return changes.some(({ field }) => field === 'retention');
 }
 
 function changesEffect(comparison: ConfigComparison | null): Effect {

@@ -9,10 +9,11 @@ import {
   type PermitContext,
   type Verification,
 } from '../commands/action';
-import type { Command, Effect, TagChoice } from '../commands/command';
+import type { Command, Effect, Plan, TagChoice } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
-import { isChanging, isSingleReplicaAtRisk, verifyReplicas } from '../preconditions/group';
-import { durableMoveSince, evacuateSince, moveTagsSince } from '../preconditions/min-versions';
+import { moveOfOne, withCopyRisk } from '../preconditions/copy-risk';
+import { isChanging, verifyReplicas } from '../preconditions/group';
+import { evacuateSince, moveTagsSince } from '../preconditions/min-versions';
 import { accountSubject, changeRefusal, planOf, replicaRemovalEffect } from './stream-replicas';
 
 type Move = Extract<Command, { kind: 'streamMove' }>;
@@ -31,7 +32,7 @@ export const streamMove: Action<Move> = {
     const stream = model.streams.get(command.stream);
     const [subject, body] = requestOf(model, stream, command, context);
     const effect = effectOf(model, stream, command);
-    return {
+    const plan: Plan = {
       ...planOf(model, command, context, refusal(model, command, effect, context)),
       effect,
       request: stream ? { subject, body } : null,
@@ -40,6 +41,7 @@ export const streamMove: Action<Move> = {
         natsRequest(subject, body),
       ),
     };
+    return stream ? withCopyRisk(plan, model, stream, moveOfOne(stream)) : plan;
   },
   verdict: (model, plan, { stream, from, tag }): Verification => {
     const verdict = verifyReplicas(model.streams.get(stream), from);
@@ -113,7 +115,6 @@ function refusal(
   if (!replica) return 'notACopy';
   if (replica.presence.kind !== 'answering') return 'copySilent';
   if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
-  if (isSingleReplicaAtRisk(stream, allServersSupport(model, durableMoveSince))) return 'onlyCopyAtRisk';
   if (command.tag !== undefined && effect.tags === 'versionTooOld') return 'versionTooOld';
   return effect.candidates.length > 0 ? null : 'noRoomElsewhere';
 }

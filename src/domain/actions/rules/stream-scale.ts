@@ -4,9 +4,10 @@ import { constraintsOf, placementContext, tagOf } from '../../cluster/placement/
 import { maxStreamReplicas } from '../../cluster/raft/quorum';
 import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import type { Action, PermitContext, Verification } from '../commands/action';
-import type { Command, Effect, GroupSize } from '../commands/command';
+import type { Command, Effect, GroupSize, Plan } from '../commands/command';
 import { noPreflight, noPreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
+import { scaling, withCopyRisk } from '../preconditions/copy-risk';
 import { basisOf, isChanging, isInSync, peersOf } from '../preconditions/group';
 import { changeRefusal, replacementCandidates } from './stream-replicas';
 
@@ -32,7 +33,7 @@ export const streamScale: Action<Scale> = {
     const prefix = stream ? context.apiPrefix(stream.account, stream.domain) : null;
     const preflight = context.preflight ?? noPreflightResult;
     const config = preflight.kind === 'streamConfig' ? preflight : null;
-    return {
+    const plan: Plan = {
       command,
       permit: reason === null ? { kind: 'allowed' } : { kind: 'refused', reason },
       basis: {
@@ -50,6 +51,7 @@ export const streamScale: Action<Scale> = {
       cli: natsCommand('stream edit', [stream?.name ?? ''], [`--replicas=${String(command.replicas)}`, '--force']),
       madeAt: context.now,
     };
+    return stream ? withCopyRisk(plan, model, stream, scaling(stream, command.replicas)) : plan;
   },
   verdict: (model, { basis }, { stream: key, replicas }, preflight): Verification => {
     const stream = model.streams.get(key);

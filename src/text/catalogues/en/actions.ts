@@ -99,8 +99,6 @@ export default {
     button: 'Repair…',
     title: 'Repair replicas: {{name}}',
     lead: 'The repair scales the stream down to the leader’s replica, then back up to R{{replicas}}, so that the other replicas are built again from the leader’s. Between the two steps, the stream has only that one replica.',
-    backup: 'Back up the stream first',
-    backupHow: 'Use the nats CLI to save a backup to a directory:',
     first: 'Step 1: scale to R1',
     second: 'Step 2: scale to R{{replicas}}',
     locked: 'Available once step 1 is verified.',

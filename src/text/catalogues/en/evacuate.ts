@@ -99,7 +99,7 @@ export default {
     tags: 'blocked: no other server is tagged {{tags}}',
     uniqueTag: 'blocked: no unused value of the unique tag',
     noRoom: 'blocked: no other server has enough storage',
-    onlyCopyAtRisk: 'blocked: unsafe before 2.10.9; add replicas first',
+    atRisk: 'blocked: a move could lose messages',
     noneFits: 'blocked: no other server is eligible',
   },
   progress: '{{share}} on {{server}}',

@@ -1,4 +1,4 @@
-/** Choosing the target of a replica move. */
+/** Moving replicas: the choice of a target, spreading them, and the risks of copying a stream. */
 export default {
   target: 'Move to',
   anyServer: 'Let the meta leader choose',
@@ -10,7 +10,7 @@ export default {
     lead_one: 'Moves {{count}} replica and copies {{bytes}}.',
     lead_other: 'Moves {{count}} replicas and copies {{bytes}}.',
     even: 'The replicas are evenly spread.',
-    none: 'No move would spread the replicas more evenly.',
+    none: 'No safe move would spread the replicas more evenly.',
     loads: 'Stream replicas and their size',
     how: 'One replica moves at a time, with its consumers, and is in sync before the next. The meta leader chooses each new server, so the result may differ.',
     elections_one: '{{count}} of them is a leader. Writes pause briefly for the election.',
@@ -18,10 +18,22 @@ export default {
     uneven:
       'Some servers keep more than others: tags, zones or limits rule out the emptier ones, or the meta leader would not choose them.',
     more: 'This is the limit of one run. Plan again afterwards.',
-    unfit_one: '{{count}} stream is left out: it is not in sync, or this server version could lose its only replica.',
-    unfit_other:
-      '{{count}} streams are left out: they are not in sync, or this server version could lose their only replica.',
+    unfit_one: '{{count}} stream is left out, because its replicas are not in sync.',
+    unfit_other: '{{count}} streams are left out, because their replicas are not in sync.',
     leaders: 'Leaders do not follow automatically. Balance them under Placement.',
+  },
+  risk: {
+    refused: 'This change could lose messages',
+    leftOut_one: '{{count}} stream is left out, because moving it could lose messages',
+    leftOut_other: '{{count}} streams are left out, because moving them could lose messages',
+    crashDuringMove:
+      'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move, even with an intact disk. From 2.12 on, you can avoid the risk by scaling the stream to R3 first.',
+    crashDuringScaling:
+      'Before nats-server 2.12, this stream can lose all its messages if one of its servers crashes before the new replicas are in sync, even with an intact disk.',
+  },
+  backup: {
+    title: 'Back up the stream first',
+    how: 'Use the nats CLI to save a backup to a directory:',
   },
   tagged: 'The replica can only move to a server tagged {{tag}}. The stream’s placement settings do not change.',
   notByName:

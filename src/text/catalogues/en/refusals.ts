@@ -19,7 +19,13 @@ export default {
   returnUncertain:
     'The stream has no leader, and the replicas it would roll back to may be on servers that are not responding. Start those servers first.',
   onlyCopyAtRisk:
-    'This is the only replica. Before 2.10.9, a server that crashes within two minutes of receiving a moved replica restarts without its messages. Add replicas first (those are not affected), or upgrade the servers.',
+    'Before nats-server 2.10.9, a server that crashes within two minutes of receiving a moved replica restarts without its messages, and an R1 stream has no other replica. Upgrade the servers, or back up the stream and add replicas first.',
+  interestAtRisk:
+    'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would start without its consumers and discard messages. Edit such a stream and set its retention to Limits. Then move or scale it, wait until that is verified, and set the retention back to Interest.',
+  crashDuringMove:
+    'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move. Back up such a stream, and move it from its own page. From 2.12 on, you can avoid the risk by scaling it to R3 first.',
+  crashDuringScaling:
+    'Before nats-server 2.12, a stream that at least doubles its replicas can lose all its messages if a server crashes before the new ones are in sync. Back up such a stream, and scale it from its own page.',
   notACopy: 'This server holds no replica of the stream.',
   copyAnswers: 'This replica is responding. Move it instead of removing it.',
   copySilent: 'This replica is not responding. It can be removed, but not moved.',

@@ -97,8 +97,6 @@ export default {
     button: '修复…',
     title: '修复副本：{{name}}',
     lead: '修复会先将流缩容到只剩领导者的副本，再扩容回 R{{replicas}}，从而根据领导者的副本重建其他副本。两步之间，流只有这一个副本。',
-    backup: '请先备份此流',
-    backupHow: '使用 nats CLI 将备份保存到目录：',
     first: '第 1 步：缩容到 R1',
     second: '第 2 步：扩容到 R{{replicas}}',
     locked: '第 1 步验证通过后可执行。',

@@ -85,7 +85,7 @@ export default {
     tags: '受阻：没有其他服务器带有标签 {{tags}}',
     uniqueTag: '受阻：唯一标签没有未使用的值',
     noRoom: '受阻：其他服务器的存储空间均不足',
-    onlyCopyAtRisk: '受阻：2.10.9 之前不安全，请先增加副本',
+    atRisk: '受阻：迁移可能丢失消息',
     noneFits: '受阻：没有其他符合条件的服务器',
   },
   progress: '{{server}} 上已完成 {{share}}',

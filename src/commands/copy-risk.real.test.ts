@@ -1,0 +1,98 @@
+import '../testing/engine/websocket';
+import { afterAll, afterEach, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
+import { isAtLeast } from '../../scripts/cluster/version.mjs';
+import { waitFor } from '../../scripts/cluster/wait.mjs';
+import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import type { Command } from '../domain/actions/commands/command';
+import { leaderOf, operate } from '../testing/engine/operate';
+import { startWriters } from '../testing/engine/traffic';
+import { createCommands } from './create-commands';
+
+describeLines('2.14', '2.11')('copying streams between four %s servers', (line) => {
+  const hasInterestFault = isAtLeast(line, 2, 15);
+  let cluster: Cluster;
+  const operated = operate(
+    line,
+    () => cluster,
+    () => Promise.resolve(createCommands),
+  );
+  const { api, ask, publish, copies, permitted, refusedFor, run } = operated;
+
+  beforeAll(async () => {
+    cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, names: ['n1', 'n2', 'n3', 'n4'] });
+    await cluster.waitUntilHealthy();
+  }, 120_000);
+  afterAll(() => cluster.dispose());
+  afterEach(() => operated.closePages());
+
+  /** Makes a stream whose consumer has 20 unread messages, and opens a page. */
+  async function withBacklog(name: string, retention: string, replicas: number) {
+    const config = { name, subjects: [`${name}.>`], retention, num_replicas: replicas };
+    await api(`STREAM.CREATE.${name}`, config);
+    const consumer = { durable_name: 'READER', ack_policy: 'explicit' };
+    await api(`CONSUMER.DURABLE.CREATE.${name}.READER`, { stream_name: name, config: consumer });
+    // Each replica of an interest stream discards what it receives before it has the consumer.
+    const withConsumer = async () => (await copies(name)).filter(({ consumers }) => consumers === 1).length;
+    await waitFor(async () => (await withConsumer()) === replicas, { what: 'the consumer on each replica' });
+    await publish(name, 20);
+    const { page, row } = await operated.connected((rows) =>
+      rows.some((one) => one.name === name && one.config !== null && one.health === 'healthy'),
+    );
+    const stream = row(name)!.key;
+    return {
+      page,
+      stream,
+      move: () => ({ kind: 'streamMove', stream, from: leaderOf(row(name))! }) as const,
+      edit: (change: object): Command => ({
+        kind: 'streamUpdate',
+        stream,
+        config: JSON.stringify({ ...config, ...change }),
+      }),
+    };
+  }
+
+  /** Reads the servers' monitoring ports. A follower may be a moment behind, and a removed replica is still listed. */
+  async function expectWhole(name: string, replicas: number) {
+    const { state } = (await ask(`$JS.API.STREAM.INFO.${name}`)) as { state: { last_seq: number } };
+    const counts = async () => (await copies(name)).map(({ messages }) => messages);
+    await expect.poll(counts, { timeout: 30_000 }).toEqual(Array.from({ length: replicas }, () => state.last_seq));
+  }
+
+  it('one replica of an R3 interest stream moves with its unread messages', async () => {
+    const { page, move } = await withBacklog('THREE', 'interest', 3);
+    expect(await run(page, move())).toMatchObject({ kind: 'verified' });
+    await expectWhole('THREE', 3);
+  }, 120_000);
+
+  if (hasInterestFault)
+    it('an R1 interest stream is moved and scaled only with Limits retention, and then loses nothing', async () => {
+      const { page, stream, move, edit } = await withBacklog('ONE', 'interest', 1);
+      const scale = { kind: 'streamScale', stream, replicas: 3 } as const;
+      const placed = edit({ placement: { tags: ['az:a'] } });
+      for (const command of [move(), scale, edit({ num_replicas: 3 }), placed])
+        await refusedFor(page, command, 'interestAtRisk');
+
+      const writers = await startWriters(cluster, ['ONE'], 50);
+      onTestFinished(() => writers.close());
+      expect(await run(page, edit({ retention: 'limits' }))).toMatchObject({ kind: 'verified' });
+      expect(await run(page, move())).toMatchObject({ kind: 'verified' });
+      expect(await run(page, scale)).toMatchObject({ kind: 'verified' });
+      expect(await run(page, edit({ num_replicas: 3 }))).toMatchObject({ kind: 'verified' });
+      expect(await writers.lost()).toEqual([]);
+      await expectWhole('ONE', 3);
+    }, 180_000);
+  else
+    it('the plan that moves an R1 stream names the risk of a crash, and a run does not take it', async () => {
+      const { page, stream, move } = await withBacklog('ONE', 'limits', 1);
+      const { from } = move();
+      const { risk, basis } = await permitted(page, move());
+      expect(risk).toBe('crashDuringMove');
+
+      const action = { kind: 'streamMove', server: from } as const;
+      await page.call('startBulk', { action, streams: [{ stream, basis }], resumes: null });
+      await page.watch('runs').until(([one]) => one?.state === 'stopped', 'a stopped run');
+      expect(await copies('ONE')).toMatchObject([{ server: from, messages: 20 }]);
+    }, 120_000);
+});

@@ -1,0 +1,96 @@
+/*
+ * Which changes of peers can lose messages because of a fault of the servers. Every action and run that copies a stream
+ * to a new server asks here. docs/internals/server-facts.md has the faults and the versions that were tried.
+ *
+ * A change is safe from all of them if the replicas that stay are a quorum of the stream as it will be: the servers then
+ * never have to rely on a replica that is still empty. That holds when one replica of an R3 stream moves, or when R3
+ * becomes R5. It does not hold when an R1 or R2 stream moves, or when R1 becomes R3.
+ */
+import type { DomainName } from '../../base/ids';
+import { isAtLeast, parseVersion, type Version } from '../../base/version';
+import type { ClusterModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isResponding } from '../../cluster/model/presence';
+import { quorumOf } from '../../cluster/raft/quorum';
+import type { Plan } from '../commands/command';
+import type { CrashRisk } from '../commands/refusal';
+import { crashSafeMoveSince, durableMoveSince, emptyVoteIgnoredSince, interestCopyFaultSince } from './min-versions';
+
+/** A run leaves out a stream with any of these. A single action is refused, unless it is a {@link CrashRisk}. */
+export type CopyRisk = (typeof copyRisks)[number];
+const copyRisks = ['interestAtRisk', 'onlyCopyAtRisk', 'crashDuringMove', 'crashDuringScaling'] as const;
+
+export function isCopyRisk(reason: string): reason is CopyRisk {
+  return copyRisks.some((risk) => risk === reason);
+}
+
+export function isCrashRisk(reason: string): reason is CrashRisk {
+  return reason === 'crashDuringMove' || reason === 'crashDuringScaling';
+}
+
+export interface StreamAtRisk {
+  readonly stream: StreamModel;
+  readonly risk: CopyRisk;
+}
+
+export interface PeerChange {
+  readonly kind: 'move' | 'scale';
+  /** The number of present replicas that are sure to stay, and the number of all replicas afterwards. */
+  readonly kept: number;
+  readonly size: number;
+  /** The same request turns Interest retention on or off. */
+  readonly switchesInterest?: boolean;
+}
+
+export function moveOfOne({ replicas, configuredReplicas }: StreamModel): PeerChange {
+  return { kind: 'move', kept: replicas.length - 1, size: configuredReplicas ?? replicas.length };
+}
+
+export function scaling({ replicas }: StreamModel, size: number): PeerChange {
+  return { kind: 'scale', kept: Math.min(replicas.length, size), size };
+}
+
+/** Judges changes of peers by the versions of the servers, which it reads once for any number of streams. */
+export class CopyRisks {
+  readonly #versions = new Map<DomainName, Set<string | null>>();
+
+  constructor(servers: Iterable<ServerModel>) {
+    for (const { domain, version, presence, jetstream, isByLeaders } of servers)
+      if (isResponding(presence) && jetstream !== false && !isByLeaders)
+        this.#versions.set(domain, (this.#versions.get(domain) ?? new Set()).add(knownVersion(version)));
+  }
+
+  of({ domain, config }: StreamModel, { kind, kept, size, switchesInterest = false }: PeerChange): CopyRisk | null {
+    if (kept >= quorumOf(size)) return null;
+    // Any server of the domain may get the replica or lead the meta group. An unknown version may have any fault.
+    const versions = [...(this.#versions.get(domain) ?? [null])];
+    const anyFrom = (first: Version) => versions.some((version) => version === null || isAtLeast(version, first));
+    const anyBefore = (fixed: Version) => versions.some((version) => !isAtLeast(version, fixed));
+    if ((config?.retention === 'interest' || switchesInterest) && anyFrom(interestCopyFaultSince))
+      return 'interestAtRisk';
+    if (kind === 'scale') return anyBefore(emptyVoteIgnoredSince) ? 'crashDuringScaling' : null;
+    if (size > 1) return null;
+    if (anyBefore(durableMoveSince)) return 'onlyCopyAtRisk';
+    return anyBefore(crashSafeMoveSince) ? 'crashDuringMove' : null;
+  }
+}
+
+function knownVersion(text: string | null): string | null {
+  return text !== null && parseVersion(text) !== null ? text : null;
+}
+
+/** Refuses an allowed plan for this change if it is unsafe, or adds the risk that a person has to accept. */
+export function withCopyRisk(plan: Plan, model: ClusterModel, stream: StreamModel, change: PeerChange): Plan {
+  if (plan.permit.kind === 'refused') return plan;
+  const risk = stream.config === null ? 'configUnread' : new CopyRisks(model.servers.values()).of(stream, change);
+  if (risk === null) return plan;
+  if (isCrashRisk(risk)) return { ...plan, risk };
+  return { ...plan, permit: { kind: 'refused', reason: risk } };
+}
+
+/** A risk is accepted for one stream at a time, so a run is refused what a single action may do. */
+export function asStepOfRun(plan: Plan): Plan {
+  const { permit, risk } = plan;
+  return permit.kind === 'allowed' && risk !== undefined
+    ? { ...plan, permit: { kind: 'refused', reason: risk } }
+    : plan;
+}

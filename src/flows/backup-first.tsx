@@ -1,0 +1,27 @@
+import { backupCommands } from '../domain/account/backup/commands';
+import type { CrashRisk } from '../domain/actions/commands/refusal';
+import { streamPlace, type StreamKey } from '../domain/base/ids';
+import { Notice } from '../ui/notice';
+import { useTranslation } from '../ui/translate';
+
+interface BackupFirstProps {
+  readonly stream: StreamKey;
+  /** What the backup is for, if the servers have a known fault. */
+  readonly risk?: CrashRisk | undefined;
+}
+
+/** Advises a backup, with the command that makes one. */
+export function BackupFirst({ stream, risk }: BackupFirstProps) {
+  const { t } = useTranslation();
+  const label = t('moves:backup.title');
+  return (
+    <Notice
+      tone="warn"
+      title={label}
+      code={{ text: backupCommands(streamPlace(stream)).backup, label, copy: t('ui:copy'), copied: t('ui:copied') }}
+    >
+      {risk !== undefined && <p>{t(`moves:risk.${risk}`)}</p>}
+      <p>{t('moves:backup.how')}</p>
+    </Notice>
+  );
+}

@@ -1,0 +1,33 @@
+import type { CopyRisk, StreamAtRisk } from '../domain/actions/preconditions/copy-risk';
+import { nameList } from '../text/name-list';
+import { Notice } from '../ui/notice';
+import { useTranslation } from '../ui/translate';
+
+/** Maximum streams named for each risk; the rest are counted. */
+const maxNamesShown = 6;
+
+/** Says why a change of one stream is refused, and what to do instead. */
+export function CopyRiskNotice({ risk }: { readonly risk: CopyRisk }) {
+  const { t } = useTranslation();
+  return (
+    <Notice tone="warn" title={t('moves:risk.refused')}>
+      {t(`refusals:${risk}`)}
+    </Notice>
+  );
+}
+
+/** Names the streams that a run does not move, with a notice for each reason. */
+export function StreamsAtRisk({ streams }: { readonly streams: readonly StreamAtRisk[] }) {
+  const { t } = useTranslation();
+  return [...new Set(streams.map(({ risk }) => risk))].map((risk) => {
+    const names = streams
+      .filter((one) => one.risk === risk)
+      .map(({ stream }) => `${stream.accountName}/${stream.name}`);
+    return (
+      <Notice key={risk} tone="warn" title={t('moves:risk.leftOut', { count: names.length })}>
+        <p className="text-text wrap-anywhere">{nameList(t, names, maxNamesShown)}</p>
+        <p>{t(`refusals:${risk}`)}</p>
+      </Notice>
+    );
+  });
+}
