@@ -67,8 +67,13 @@ describe('the state folder of the third release', { timeout: 180_000 }, () => {
     const { open, warnings } = await serveRelease();
     const page = await open('prod', asAdministrator);
 
-    const runs = historyItems('runs') as readonly { id: string; steps: [string, string][] }[];
-    await expectRows(page.watch('runs'), ...runs.map(({ steps: _steps, ...run }) => run));
+    const runs = historyItems('runs') as readonly { id: string; task: { kind: string }; steps: [string, string][] }[];
+    // An evacuation is listed anew, with the progress that the cluster shows.
+    const anew = { id: expect.any(String) as unknown, progress: expect.anything() as unknown };
+    await expectRows(
+      page.watch('runs'),
+      ...runs.map(({ steps: _steps, ...run }) => (run.task.kind === 'evacuation' ? { ...run, ...anew } : run)),
+    );
     const stateOf = (kind: string) =>
       kind === 'unknown' ? { kind: 'stopped', why: { kind: 'interrupted' } } : { kind };
     for (const { id, steps } of runs.filter((run) => run.steps.length > 0))
