@@ -116,6 +116,12 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
     await becomes(server, 'ready', 'done');
     expect(stateOf(server, 'stop')).toBe('locked');
 
+    // Before 2.15 an evacuation leaves out the R1 stream, so the step is blocked if the server holds nothing else.
+    const leavesOutSingle = !isAtLeast(line, 2, 15);
+    const heldThere = await Promise.all(['A', 'B'].map(replicas));
+    const isBlocked = leavesOutSingle && !heldThere.flat().some((replica) => replica.server === server);
+    const unlocked = isBlocked ? 'blocked' : 'open';
+
     // Leaders of replicated streams, then the meta leader.
     const leadersAreGone = async () => {
       if ((await cluster.waitForMetaLeader()) === server)
@@ -124,11 +130,11 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
       const steps = plan.moves.map((move) => stepOf(move, isAtLeast(line, 2, 11)));
       await runSteps(steps, sequencePort(page), () => undefined);
       // While a server is not responding, this step can count as done, but the next one is locked.
-      return stateOf(server, 'leaders') === 'done' && stateOf(server, 'copies') === 'open';
+      return stateOf(server, 'leaders') === 'done' && stateOf(server, 'copies') === unlocked;
     };
     await waitFor(leadersAreGone, { what: 'that it leads nothing', timeoutMs: 60_000 });
     expect(listOf(server).steps.find(({ id }) => id === 'copies')).toMatchObject({
-      state: 'open',
+      state: unlocked,
       verdict: { kind: 'left', singleReplicas: 1 },
     });
 
@@ -138,6 +144,12 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
       return reported.ok && reported.value === null;
     };
     await waitFor(hasBegun, { what: 'an evacuation' });
+    if (leavesOutSingle) {
+      await runs.until(([one]) => one?.state.kind === 'ended', 'the end of the other moves', 60_000);
+      await becomes(server, 'copies', 'blocked');
+      const moved = await run(page, { kind: 'streamMove', stream: row('ONE')!.key, from: server });
+      expect(moved).toMatchObject({ kind: 'verified' });
+    }
     await becomes(server, 'copies', 'done');
     await becomes(server, 'stop', 'open');
     const { streams } = (await cluster.monitor(server, '/jsz')) as Jsz;
