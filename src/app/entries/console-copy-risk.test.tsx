@@ -37,6 +37,25 @@ describe('a single move', () => {
   });
 });
 
+describe('scaling without access to the account, where the plan gives the command to run by hand', () => {
+  const openScaling = (version: string) => {
+    const cluster = generateCluster({ servers: 4, streams: 0, accounts: ['APP'], version });
+    addStream(cluster, 'APP', 'A', ['n1'], { config: { retention: 'interest' } });
+    return openConsole(code, cluster, 'streams/APP/A?action=scale');
+  };
+
+  it('gives no command that would lose messages', async () => {
+    await openScaling('2.15.3');
+    await says('set its retention to Limits');
+    expect(dialog().textContent).not.toContain('nats stream edit');
+  });
+
+  it('names the risk of a crash beside the command', async () => {
+    await openScaling('2.11.17');
+    for (const text of ['crashes before the new replicas are in sync', 'nats stream edit']) await says(text);
+  });
+});
+
 describe.each([
   ['2.15.3', 'interest', 'set its retention to Limits'],
   ['2.14.10', 'limits', 'move it from its own page'],

@@ -78,9 +78,10 @@ function knownVersion(text: string | null): string | null {
   return text !== null && parseVersion(text) !== null ? text : null;
 }
 
-/** Refuses an allowed plan for this change if it is unsafe, or adds the risk that a person has to accept. */
+/** Refuses the plan for this change if it is unsafe, or adds the risk that a person has to accept. */
 export function withCopyRisk(plan: Plan, model: ClusterModel, stream: StreamModel, change: PeerChange): Plan {
-  if (plan.permit.kind === 'refused') return plan;
+  // Without access to the account, the plan still gives a person the command to run by hand.
+  if (plan.permit.kind === 'refused' && plan.permit.reason !== 'noAccess') return plan;
   const risk = stream.config === null ? 'configUnread' : new CopyRisks(model.servers.values()).of(stream, change);
   if (risk === null) return plan;
   if (isCrashRisk(risk)) return { ...plan, risk };
