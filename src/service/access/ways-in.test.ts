@@ -9,11 +9,12 @@ import { AccessLog } from '../log/access-log';
 import type { ServiceSetup } from '../read-setup';
 import { BrowserSessions } from './browser-sessions';
 import { Gate } from './gate';
+import { rolesFile } from './roles-file';
 import { browserTokens } from './secrets';
 import { Site } from './site';
 import { waysForPeople } from './ways-in';
 
-const intact = ok(new Map([['bob', new Map([[null, { role: 'viewer' }]])]]));
+const intact = ok(new Map([valueOf(rolesFile.readLine('bob:viewer'))]));
 
 it.each([
   ['a person with a role', 'bob', intact, 'viewer'],
