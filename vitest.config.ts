@@ -12,6 +12,9 @@ const cores = availableParallelism();
 /** Test files clean up after themselves: isolating them would cost a second each. */
 const shared = { isolate: false, pool: 'forks' } as const;
 
+/** When several projects are chosen, one with its own number of workers runs by itself, in its turn after the others. */
+const alone = (turn: number, maxWorkers: number) => ({ maxWorkers, sequence: { groupOrder: turn } });
+
 export default defineConfig({
   test: {
     environment: 'node',
@@ -43,17 +46,22 @@ export default defineConfig({
       // Isolated, because the whole console leaves state in modules and in the document.
       { extends: true, test: { name: 'console', include: [wholeConsole] } },
       // `npm run check:findings`: real failures, each of which takes up to minutes to be found.
-      { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], maxWorkers: cores + 1 } },
+      { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], ...alone(2, cores + 1) } },
       // `npm run verify workloads`: applications that know what became of their messages.
       { extends: true, test: { name: 'workloads', include: ['src/**/*.workloads.ts'], maxConcurrency: 50 } },
       // `npm run check:repairs`: each repair guide, followed on real servers.
       { extends: true, test: { name: 'repairs', include: ['src/**/*.repairs.ts'] } },
       // `npm run check:streaming`: these need nats-streaming-server, which takes Go to build. They print times.
-      { extends: true, test: { name: 'streaming', include: [streaming], maxWorkers: 1, testTimeout: 120_000 } },
+      { extends: true, test: { name: 'streaming', include: [streaming], ...alone(3, 1), testTimeout: 120_000 } },
       // These mostly wait for elections and polls. With more workers, busy Raft groups lose their leaders.
       {
         extends: true,
-        test: { name: 'real', include: [real], exclude: [...configDefaults.exclude, ...seldom], maxWorkers: cores + 1 },
+        test: {
+          name: 'real',
+          include: [real],
+          exclude: [...configDefaults.exclude, ...seldom],
+          ...alone(1, cores + 1),
+        },
       },
     ],
   },
