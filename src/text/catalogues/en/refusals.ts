@@ -21,7 +21,7 @@ export default {
   onlyCopyAtRisk:
     'Before nats-server 2.10.9, a server that crashes within two minutes of receiving a moved replica restarts without its messages, and an R1 stream has no other replica. Upgrade the servers, or back up the stream and add replicas first.',
   interestAtRisk:
-    'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would start without its consumers and discard messages. Edit such a stream and set its retention to Limits. Then move or scale it, wait until that is verified, and set the retention back to Interest.',
+    'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would start without its consumers and discard messages. Edit such a stream and set its retention to Limits. Then move or scale it, wait until that is verified, and set the retention back to Interest. Check first that the stream has room: meanwhile it also keeps acknowledged messages, and at a limit it discards messages that consumers still need, or refuses new ones.',
   crashDuringMove:
     'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move. Back up such a stream, and move it from its own page. From 2.12 on, you can avoid the risk by scaling it to R3 first.',
   crashDuringScaling:
