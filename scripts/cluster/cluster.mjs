@@ -6,6 +6,7 @@ import { serverConfig } from './config.mjs';
 import { makeTemporaryFolder } from './folder.mjs';
 import { endLeftOvers, startGuardian } from './guardian.mjs';
 import { keepLogsIn } from './kept-logs.mjs';
+import { waitUntilLinked } from './links.mjs';
 import { agreedMetaLeader, removeMember, waitForMetaLeader, waitUntilHealthy, waitUntilMember } from './membership.mjs';
 import { choosePorts, countedUp, releasePort } from './ports.mjs';
 import { SeparateRoutes } from './routes.mjs';
@@ -216,14 +217,17 @@ export class Cluster {
   }
 
   /**
-   * Adds a server and waits until it is a current peer of the meta group or, for a leaf node, until it responds.
+   * Adds a server and waits until it is connected to the others and, unless it is a leaf node, is a current peer of the
+   * meta group.
    * @param {string} name in a super-cluster, determines which cluster the server joins: see `superCluster`
    */
   async add(name) {
     await this.launchNew(name);
-    if (this.#find(name).place.kind !== 'member') return;
-    await this.#recoverFromStartupRace([this.#find(name)]);
-    await waitUntilMember(() => this.#servers, name);
+    if (this.#find(name).place.kind === 'member') {
+      await this.#recoverFromStartupRace([this.#find(name)]);
+      await waitUntilMember(() => this.#servers, name);
+    }
+    await this.#waitUntilLinked();
   }
 
   /**
@@ -292,14 +296,15 @@ export class Cluster {
 
   /**
    * Waits until every running server reports healthy (it follows the meta leader and has recovered all its streams and
-   * consumers) and is a peer of the meta group. Until then requests may be dropped without an error, especially after a
-   * start with existing data.
+   * consumers), is a peer of the meta group and is connected to the others. Until then requests may find no responders,
+   * or be dropped without an error, especially after a start with existing data.
    * @param {number} [timeoutMs] defaults to 30,000
    */
   async waitUntilHealthy(timeoutMs = 30_000) {
     if (this.#servers.some(({ place }) => place.kind === 'member')) await this.waitForMetaLeader(timeoutMs);
     await this.#recoverFromStartupRace(this.#servers);
     await waitUntilHealthy(this.#servers, timeoutMs);
+    await this.#waitUntilLinked(timeoutMs);
   }
 
   /** Every server with its process state, and the meta leader if the servers agree on one. */
@@ -361,6 +366,13 @@ export class Cluster {
       jetstream: this.#options.jetstream,
     });
     await server.start(this.#options.binary, config, () => this.#saveState());
+  }
+
+  async #waitUntilLinked(timeoutMs = 30_000) {
+    const hub = this.#options.leafRelayPort === undefined ? this.clusters[0] : undefined;
+    /** @type {(a: string, b: string) => boolean} */
+    const isCut = (a, b) => this.#routes?.isCut(a, b) ?? false;
+    await waitUntilLinked(this.#servers, { version: this.version, hub, isCut }, timeoutMs);
   }
 
   /** @param {readonly Server[]} started */

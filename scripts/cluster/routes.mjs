@@ -59,6 +59,14 @@ export class SeparateRoutes {
   }
 
   /**
+   * @param {string} a
+   * @param {string} b
+   */
+  isCut(a, b) {
+    return this.#cut.has(pairOf(a, b));
+  }
+
+  /**
    * Either server may have dialled a connection.
    * @param {string} from
    * @param {string} to

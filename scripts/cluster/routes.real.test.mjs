@@ -57,6 +57,21 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
     await untilMissing();
   });
 
+  test('a cluster is healthy only once every route that is not cut has all its connections', async () => {
+    const leader = await cluster.waitForMetaLeader();
+    const [a = '', b = ''] = names.filter((name) => name !== leader);
+    const connections = async () => (await cluster.monitor(a, '/routez')).num_routes;
+    // Three pooled connections to each other server, and one for the system account.
+    const perRoute = 4;
+    cluster.cutRoute(a, b);
+    await untilMissing(`${a} ${b}`);
+    await cluster.waitUntilHealthy();
+    expect(await connections()).toBe(3 * perRoute);
+    cluster.joinRoute(a, b);
+    await cluster.waitUntilHealthy();
+    expect(await connections()).toBe(4 * perRoute);
+  });
+
   test('an added server gets relays, which are removed with it', async () => {
     await cluster.add('n6');
     cluster.cutRoute('n6', 'n2');

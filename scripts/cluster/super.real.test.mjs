@@ -1,6 +1,6 @@
 // @ts-check
 import { existsSync } from 'node:fs';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { ensureNatsServer } from '../nats-server/ensure.mjs';
 import { newestLine } from '../nats-server/lines.mjs';
 import { startCluster } from './cluster.mjs';
@@ -124,4 +124,13 @@ describe('a super-cluster', () => {
     expect(processes.some(isRunning)).toBe(false);
     expect(existsSync(cluster.dir)).toBe(false);
   });
+});
+
+test('a leaf node is healthy only once it is connected to its hub', async () => {
+  const { path: binary } = await ensureNatsServer({ line: newestLine });
+  const cluster = await startCluster({ binary, topology: 'single' });
+  onTestFinished(() => cluster.dispose());
+  await cluster.restart('hub');
+  await cluster.waitUntilHealthy();
+  expect(await cluster.monitor('leaf1', '/leafz')).toMatchObject({ leafnodes: 2 });
 });

@@ -34,6 +34,7 @@ describeLines('2.14')('a full account and leaderless streams on nats-server %s',
     expect(text).toContain(limits);
     const { path } = await ensureNatsServer({ line });
     cluster = await startCluster({ binary: path, names: ['n1', 'n2', 'n3'], accounts: { ...accounts, text } });
+    await cluster.waitUntilHealthy();
     const replicas = { num_replicas: 3, storage: 'file' };
     await api('STREAM.CREATE.S', { name: 'S', subjects: ['S.>'], ...replicas });
     const bucket = { allow_rollup_hdrs: true, allow_direct: true, discard: 'new' };
