@@ -56,6 +56,24 @@ describe('scaling without access to the account, where the plan gives the comman
   });
 });
 
+describe('the editor, which also exports the change for other tools', () => {
+  const warning = 'can lose messages with any tool';
+  const exported = () => screen.getByTestId('wizard-export').textContent;
+
+  it.each([
+    ['2.15.3', 'set its retention to Limits', true],
+    ['2.11.17', 'crashes before the new replicas are in sync', true],
+    ['2.14.10', 'Apply to A', false],
+  ])('on %s warns there if scaling an interest stream to R3 can lose messages', async (version, planned, warns) => {
+    await openConsole(code, clusterOf(version, 'interest'), 'streams/APP/A/edit');
+    fireEvent.change(await until(() => screen.getByLabelText(/^Replicas/)), { target: { value: '3' } });
+    await press('Next: Review');
+    await until(() => expect(document.body.textContent).toContain(planned));
+    expect(exported()).toContain('nats stream edit');
+    expect(exported().includes(warning)).toBe(warns);
+  });
+});
+
 describe.each([
   ['2.15.3', 'interest', 'set its retention to Limits'],
   ['2.14.10', 'limits', 'move it from its own page'],

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { accountAndDomainOf } from '../../domain/actions/commands/account-of';
 import type { Command } from '../../domain/actions/commands/command';
 import { withDomainOption } from '../../domain/base/shell';
@@ -46,10 +46,12 @@ interface ExportsPanelProps {
   readonly exports: Readonly<Record<ExportForm, ExportText>>;
   /** The command to be sent. It supplies the domain, which is not part of any configuration. */
   readonly command: Command;
+  /** Shown above every format. */
+  readonly warning?: ReactNode;
 }
 
 /** The configuration in the formats of other tools, and the request itself, ready to copy. Folded until it is wanted. */
-export function ExportsPanel({ exports, command }: ExportsPanelProps) {
+export function ExportsPanel({ exports, command, warning }: ExportsPanelProps) {
   const { t } = useTranslation();
   const [form, setForm] = useState<ExportForm | 'request'>('cli');
   const place = accountAndDomainOf(command);
@@ -61,6 +63,7 @@ export function ExportsPanel({ exports, command }: ExportsPanelProps) {
     <details className="rounded-panel border border-line bg-panel" data-testid="wizard-export" data-form={form}>
       <summary className="type-section cursor-pointer px-3 py-2">{t('wizard:review.exports')}</summary>
       <div className="flex flex-col gap-2 border-t border-line p-3">
+        {warning}
         <div className="overflow-x-auto">
           <Segmented
             label={t('wizard:review.copyAs')}

@@ -21,6 +21,7 @@ import { useFormFrame } from '../form/frame';
 import { SendPanel } from '../send-panel';
 import { UnknownFieldsNotice } from '../unknown-fields-notice';
 import type { WizardProgress } from '../wizard-form';
+import { ExportRisk } from './export-risk';
 import { streamFormTexts } from './stream-form-text';
 import type { KnownContext } from './use-stream-context';
 
@@ -85,7 +86,7 @@ export function StreamReview({
           </ButtonLink>
         }
       />
-      <ExportsPanel exports={exports} command={command} />
+      <ExportsPanel exports={exports} command={command} warning={edited !== null && <ExportRisk command={command} />} />
     </>
   );
 }

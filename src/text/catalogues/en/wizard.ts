@@ -111,7 +111,7 @@ export default {
   code: 'Error code {{code}}.',
   problems: {
     title: 'Validation',
-    none: 'No problems found.',
+    none: 'No problems found in the fields.',
     incomplete: 'Checked as you type',
     errors_one: '{{count}} error',
     errors_other: '{{count}} errors',
@@ -276,6 +276,8 @@ export default {
     kept: 'Unrecognised fields will be sent unchanged: {{fields}}',
     leaveOut: 'Omit these fields',
     exports: 'Export',
+    exportRisk:
+      'This change can lose messages with any tool, because the fault is in the servers. Read the plan above first.',
     copyAs: 'Export as',
     form: {
       cli: 'nats CLI',

@@ -107,7 +107,7 @@ export default {
   code: '错误码 {{code}}。',
   problems: {
     title: '校验',
-    none: '未发现问题。',
+    none: '各字段未发现问题。',
     incomplete: '输入时即时校验',
     errors_other: '{{count}} 个错误',
     warnings_other: '{{count}} 个警告',
@@ -263,6 +263,7 @@ export default {
     kept: '无法识别的字段将原样发送：{{fields}}',
     leaveOut: '不发送这些字段',
     exports: '导出',
+    exportRisk: '缺陷在服务器中，因此无论使用哪种工具，此更改都可能丢失消息。请先阅读上方的计划。',
     copyAs: '导出格式',
     form: {
       cli: 'nats CLI',
