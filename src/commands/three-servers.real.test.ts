@@ -20,6 +20,7 @@ describeLines('2.10')('one of three %s servers permanently lost', (line) => {
   const {
     ask,
     api,
+    addSpare,
     publish,
     copies: replicas,
     copiesOn: replicasOn,
@@ -35,7 +36,7 @@ describeLines('2.10')('one of three %s servers permanently lost', (line) => {
 
   beforeAll(async () => {
     const { path } = await ensureNatsServer({ line });
-    cluster = await startCluster({ binary: path, names: ['n1', 'n2', 'n3'] });
+    cluster = await startCluster({ binary: path, names: ['n1', 'n2', 'n3'], tags: { n4: ['n4'] } });
     await cluster.waitUntilHealthy();
     await api('STREAM.CREATE.KEPT', { name: 'KEPT', subjects: ['KEPT.>'], num_replicas: 3 });
     await publish('KEPT', 50);
@@ -74,7 +75,7 @@ describeLines('2.10')('one of three %s servers permanently lost', (line) => {
     await refusedFor(page, eviction, 'noRoomElsewhere');
     expect((await replicas('KEPT')).length).toBe(2);
 
-    await cluster.add('n4');
+    await addSpare('n4');
     const row4 = page.watch('cluster');
     await row4.until((rows) => only(rows).metas[0]?.quorum.of === 4, 'a fourth peer', 30_000);
     const removal: Command = {

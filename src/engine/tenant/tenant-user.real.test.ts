@@ -28,7 +28,7 @@ describeLines('2.10')('an engine that connects as a user of the tenant’s accou
   let cluster: Cluster;
   const pages: TestPage[] = [];
   const commands = () => Promise.resolve(createCommands);
-  const { run, refusalOf } = operate(line, () => cluster, commands);
+  const { addSpare, run, refusalOf } = operate(line, () => cluster, commands);
 
   async function connect({ user, password, inboxPrefix }: Login, asTenant = true) {
     const page = startTestPage({ commands });
@@ -162,7 +162,7 @@ describeLines('2.10')('an engine that connects as a user of the tenant’s accou
     const isAboutServer = ({ findings }: Incident) => findings.some(({ code }) => code === 'serverSilent');
     await before.page.watch('incidents').until((rows) => rows.some(isAboutServer), 'an incident');
 
-    await cluster.add('n4');
+    await addSpare('n4');
     const removal = { kind: 'streamPeerRemove', stream: keyOf('R3'), server: serverName('n3') } as const;
     expect(await run(later.page, removal)).toMatchObject({ kind: 'verified' });
 

@@ -57,6 +57,16 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
     await waitFor(accepted, { what });
   }
 
+  /**
+   * Adds a server whose tag is its name, and waits until it can get replicas. On 2.10 a new peer can still be unfit for
+   * a moment, and a replica that is removed in that moment is not replaced.
+   */
+  async function addSpare(name: string): Promise<void> {
+    await cluster().add(name);
+    await api('STREAM.CREATE.PROBE', { name: 'PROBE', placement: { tags: [name] } });
+    await api('STREAM.DELETE.PROBE');
+  }
+
   /** A subject reaches all servers shortly after its stream is created. */
   async function publish(name: string, count: number): Promise<void> {
     const acknowledged = async (sent: number) => {
@@ -190,6 +200,7 @@ export function operate(line: Line, cluster: () => Cluster, commands: NonNullabl
   return {
     ask,
     api,
+    addSpare,
     publish,
     copies: replicas,
     copiesOn: replicasOn,
