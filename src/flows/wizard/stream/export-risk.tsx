@@ -11,5 +11,5 @@ export function ExportRisk({ command }: { readonly command: Command }) {
   if (answer?.ok !== true) return null;
   const { permit, risk } = answer.value;
   const canLose = risk !== undefined || (permit.kind === 'refused' && isCopyRisk(permit.reason));
-  return canLose && <Notice tone="warn" title={t('wizard:review.exportRisk')} />;
+  return canLose && <Notice tone="warn" title={t('moves:risk.anyTool')} />;
 }

@@ -26,6 +26,8 @@ export default {
     refused: 'This change could lose messages',
     leftOut_one: '{{count}} stream is left out, because moving it could lose messages',
     leftOut_other: '{{count}} streams are left out, because moving them could lose messages',
+    anyTool:
+      'This change can lose messages with any tool, because the fault is in the servers. Read the plan above first.',
     crashDuringMove:
       'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move, even with an intact disk. From 2.12 on, you can avoid the risk by scaling the stream to R3 first.',
     crashDuringScaling:

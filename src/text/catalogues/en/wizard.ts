@@ -276,8 +276,6 @@ export default {
     kept: 'Unrecognised fields will be sent unchanged: {{fields}}',
     leaveOut: 'Omit these fields',
     exports: 'Export',
-    exportRisk:
-      'This change can lose messages with any tool, because the fault is in the servers. Read the plan above first.',
     copyAs: 'Export as',
     form: {
       cli: 'nats CLI',

@@ -20,6 +20,7 @@ export default {
   risk: {
     refused: '此更改可能丢失消息',
     leftOut_other: '{{count}} 个流不参与，因为迁移可能丢失消息',
+    anyTool: '缺陷在服务器中，因此无论使用哪种工具，此更改都可能丢失消息。请先阅读上方的计划。',
     crashDuringMove:
       '在 nats-server 2.15 之前，若 R1 流所在的服务器在迁移期间崩溃，即使磁盘完好，该流也可能丢失全部消息。从 2.12 起，可以先将此流扩容到 R3 来避免此风险。',
     crashDuringScaling:

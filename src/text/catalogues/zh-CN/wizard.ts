@@ -263,7 +263,6 @@ export default {
     kept: '无法识别的字段将原样发送：{{fields}}',
     leaveOut: '不发送这些字段',
     exports: '导出',
-    exportRisk: '缺陷在服务器中，因此无论使用哪种工具，此更改都可能丢失消息。请先阅读上方的计划。',
     copyAs: '导出格式',
     form: {
       cli: 'nats CLI',
