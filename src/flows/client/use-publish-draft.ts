@@ -24,6 +24,9 @@ export function usePublishDraft(
 ): readonly [PublishDraft, (part: Partial<PublishDraft>) => void] {
   const name = `publish\n${key}`;
   const [draft, setDraft] = useState<PublishDraft>(() => drafts.get(key) ?? keptInput(name, keptDraft) ?? first());
+  // The stream's configuration, which suggests the subject, can arrive after the form has opened.
+  const lateSubject = draft.subject === '' && !drafts.has(key) ? first().subject : '';
+  if (lateSubject !== '') setDraft({ ...draft, subject: lateSubject });
   const change = (part: Partial<PublishDraft>) => {
     // A file loads asynchronously; keep what was typed in the meantime.
     const next = { ...(drafts.get(key) ?? draft), ...part };
