@@ -10,6 +10,7 @@ import type {
   StreamKey,
   StreamName,
 } from '../../base/ids';
+import type { Removal } from '../../base/removal';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConnectionFacts } from '../../replies/servers';
@@ -207,6 +208,8 @@ export interface Plan {
   readonly permit: Permit;
   readonly basis: PlanBasis;
   readonly effect: Effect;
+  /** Absent if the change removes no stored message. Otherwise it is confirmed as a purge is, and needs that right. */
+  readonly removes?: Removal;
   /** The request to send; `null` if it cannot be built. */
   readonly request: ChangeRequest | null;
   /** The equivalent `nats` command. */
