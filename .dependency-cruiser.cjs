@@ -59,7 +59,7 @@ const domainFolders = [
   ...within('cluster', 'facts raft model inventory assembly'),
   ...within('cluster', 'known-clusters losses verification balance'),
   ...within('cluster', 'meta placement topology lag raft-log failure-impact incidents trends diagnosis'),
-  ...within('config', 'schema stream consumer form'),
+  ...within('config', 'schema stream consumer removal form'),
   ...within('actions', 'commands preconditions audit evacuation balance rules checklists expected'),
   ...within('account', 'bodies backup queries'),
   ...within('streaming', 'system move'),

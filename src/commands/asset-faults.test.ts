@@ -174,16 +174,14 @@ describe('an update based on the current configuration', () => {
 
 describe('an age limit', () => {
   it.each([
-    [200, 0],
-    [40, 69],
-    [5, 100],
-  ])('of %i s deletes %i of 100 messages published one per second until 10 s ago', async (age, messages) => {
+    [200, undefined],
+    [40, { atLeast: 69, atMost: 84 }],
+    [5, { atLeast: 100, atMost: 100 }],
+  ])('of %i s deletes %o of 100 messages published one per second until 10 s ago', async (age, removes) => {
     const session = await commandSession(createCommands);
     Object.assign(session.stream, { lastSeq: 100, lastTime: session.clock.now() - 10_000 });
     const config = { name: 'S', subjects: ['S.>'], num_replicas: 3, max_age: age * 1_000_000_000 };
-    expect((await session.plan({ kind: 'streamUpdate', stream, config: text(config) })).effect).toMatchObject({
-      messages,
-    });
+    expect((await session.plan({ kind: 'streamUpdate', stream, config: text(config) })).removes).toEqual(removes);
   });
 });
 

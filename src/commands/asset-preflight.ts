@@ -6,7 +6,7 @@ import {
   type StreamContent,
 } from '../domain/actions/commands/preflight';
 import { peersOf } from '../domain/actions/preconditions/group';
-import { subtract, type Count } from '../domain/base/count';
+import type { Count } from '../domain/base/count';
 import {
   consumerPlace,
   streamKey,
@@ -21,14 +21,12 @@ import { consumersOf } from '../domain/cluster/model/stream-consumers';
 import { placementContext } from '../domain/cluster/placement/constraints';
 import { compareConsumerConfig } from '../domain/config/consumer/compare-consumer';
 import { consumerConfig } from '../domain/config/consumer/fields';
-import { readRequestedConfig, type ConfigComparison } from '../domain/config/schema/compare-config';
 import { compareStreamConfig, type StreamEnvironment } from '../domain/config/stream/compare-stream';
 import { serverLimits } from '../domain/config/stream/context';
 import { existingStreams } from '../domain/config/stream/existing';
-import { messagesDeletedBy, oldestKept, type StoredData } from '../domain/config/stream/stored-data';
 import { readStreamConfig } from '../domain/config/stream/wire';
 import { messageHeadReply, type SequencedMessageHead } from '../wire/ops/message-head';
-import { matchingReply, streamInfoReply, type StreamInfoResponse } from '../wire/ops/stream-info';
+import { matchingReply, streamInfoReply } from '../wire/ops/stream-info';
 import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request';
 import { requestConsumerInfo } from './account/consumer';
 import type { PipelineDeps } from './deps';
@@ -66,11 +64,11 @@ async function runConsumerPreflight(
   const info = await requestConsumerInfo(deps, consumer);
   if (!info.ok) return goneOrNothing(info.error);
   const { facts, config } = info.value;
-  if (start === undefined || config.optStartTime === null) return { kind: 'consumer', facts };
+  if (start === undefined || config.optStartTime === null) return { kind: 'consumer', facts, config };
   const since = JSON.stringify({ start_time: config.optStartTime, next_by_subj: '>' });
   const first = await requestMessageHead(deps, streamPlace(consumerPlace(consumer).stream), since);
   if (!first.ok && !isRefusal(first.error, 'messageNotFound')) return noPreflightResult;
-  return { kind: 'consumer', facts, first: first.ok ? first.value.sequence : null };
+  return { kind: 'consumer', facts, config, first: first.ok ? first.value.sequence : null };
 }
 
 async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: string): Promise<PreflightResult> {
@@ -80,28 +78,9 @@ async function compareWithStream(deps: PipelineDeps, key: StreamKey, config: str
   // A name that is invalid in a subject cannot belong to an existing stream. A validation rule reports it separately.
   const isNew = !info.ok && (isRefusal(info.error, 'streamNotFound') || info.error.kind === 'unsendable');
   if (model === null || (!info.ok && !isNew)) return noPreflightResult;
-  const present = info.ok ? { ...info.value, stored: await withExpiredCount(deps, place, info.value, config) } : null;
-  const comparison = compareStreamConfig(config, present, streamEnvironmentOf(model, place));
-  return { kind: 'streamAgainst', comparison, content: info.ok ? info.value.content : null };
-}
-
-/**
- * Adds the number of messages older than the requested age limit, if the first and last timestamps do not settle it.
- * Takes one request, which servers before 2.11 reject.
- */
-async function withExpiredCount(
-  deps: PipelineDeps,
-  place: StreamAddress,
-  { content, stored }: StreamInfoResponse,
-  asked: string,
-): Promise<StoredData> {
-  const config = readRequestedConfig(asked, readStreamConfig).reading?.config;
-  const oldest = config === undefined ? null : oldestKept(config, stored.at);
-  // Deleted sequences would be counted too.
-  if (config === undefined || oldest === null || content.deleted !== 0) return stored;
-  if (messagesDeletedBy('maxAge', config, stored) !== null) return stored;
-  const kept = await requestMessageHead(deps, place, JSON.stringify({ start_time: new Date(oldest).toISOString() }));
-  return kept.ok ? { ...stored, older: subtract(kept.value.sequence, content.firstSeq) } : stored;
+  const present = info.ok ? info.value : null;
+  const { edit, ...comparison } = compareStreamConfig(config, present, streamEnvironmentOf(model, place));
+  return { kind: 'streamAgainst', comparison, content: present?.content ?? null, ...(edit && { edit }) };
 }
 
 function streamEnvironmentOf(model: ClusterModel, place: StreamAddress): StreamEnvironment {
@@ -128,14 +107,14 @@ async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config:
   const isNew = !own.ok && (isRefusal(own.error, 'consumerNotFound') || own.error.kind === 'unsendable');
   if (model === null || (!own.ok && !isNew)) return noPreflightResult;
   const present = own.ok ? { ...own.value, created: own.value.facts.created } : null;
-  const comparison: ConfigComparison = compareConsumerConfig(config, present, place.name, {
+  const { edit, ...comparison } = compareConsumerConfig(config, present, place.name, {
     version: lowestVersion(model.servers.values()),
     stream: readStreamConfig(info.value.config).config,
     consumers: otherConsumers(model, key),
     limits: null,
     serverLimits: serverLimits({ fit: placementContext([...model.servers.values()]), domain: place.domain }),
   });
-  return { kind: 'consumerAgainst', comparison, facts: own.ok ? own.value.facts : null };
+  return { kind: 'consumerAgainst', comparison, facts: own.ok ? own.value.facts : null, ...(edit && { edit }) };
 }
 
 /** The stream's other consumers in the model, reduced to the fields that decide which one gets a work queue message. */

@@ -114,7 +114,8 @@ describeLines('2.11')('stream and consumer actions on three %s servers', (line) 
     const command: Command = { kind: 'streamUpdate', stream: stream('CHANGED'), config: text(config) };
     await publish('CHANGED', 20);
     const plan = await permitted(page, command);
-    expect(plan.effect).toMatchObject({ kind: 'streamChanges', seals: false, moves: false, messages: 10 });
+    expect(plan.effect).toMatchObject({ kind: 'streamChanges', seals: false, moves: false });
+    expect(plan.removes).toEqual({ atLeast: 10, atMost: 10 });
     expect(await run(page, command)).toMatchObject({ kind: 'verified', result: { kind: 'configured' } });
     const after = await info('CHANGED');
     expect(after.config).toMatchObject({ subjects: ['CHANGED.>', 'ALSO.>'], max_msgs: 10, max_age: 0 });
@@ -171,7 +172,10 @@ describeLines('2.11')('stream and consumer actions on three %s servers', (line) 
     expect(await run(page, { ...one, sequence: 3, erase: true })).toMatchObject({ kind: 'verified' });
 
     const bySubject: Command = { ...purge, filter: 'FULL.a' };
-    expect(await counted(bySubject)).toMatchObject({ messages: 10, isExact: true, firstMatching: 1 });
+    expect(await permitted(page, bySubject)).toMatchObject({
+      removes: { atLeast: 10, atMost: 10 },
+      effect: { firstMatching: 1 },
+    });
     expect(await run(page, bySubject)).toMatchObject({ kind: 'verified', result: { kind: 'purged', left: 0 } });
     expect((await info('FULL')).state).toMatchObject({ messages: 18 });
     expect(await refusalOf(page, bySubject)).toBe('unchanged');

@@ -2,6 +2,7 @@ import type { AccountQueryRequest } from '../contract/contract';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
 import type { ActingTenant, CommandPort, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
 import { changesPeers } from '../domain/actions/rules/actions';
+import { removesUnconfirmed } from '../domain/base/removal';
 import { shortestPeriods } from '../domain/replies/observation';
 import type { OpError } from '../domain/session/access/errors';
 import { err, ok } from '../lib/result';
@@ -51,6 +52,8 @@ export function createCommands(given: CommandDeps) {
         };
         const deliver: Deliver = async (fresh) => {
           if (!isExclusive && changesPeers(command, fresh.effect)) return { kind: 'aborted', reason: 'planChanged' };
+          // Only someone with the right to purge can have confirmed a plan that removes messages.
+          if (removesUnconfirmed(confirmed, fresh)) return { kind: 'aborted', reason: 'removesMessages' };
           sending(fresh);
           return send(deps, fresh);
         };

@@ -55,6 +55,9 @@ export function mayRun(rights: Rights, kind: CommandKind): boolean {
   return rights.scopes?.includes(scope) ?? true;
 }
 
+/** Whatever its kind, a change that removes messages needs the right to purge. */
+export const mayRemove: Need = (rights) => mayRun(rights, 'streamPurge');
+
 export function runs(kind: CommandKind): Need {
   return (rights) => mayRun(rights, kind);
 }

@@ -1,5 +1,6 @@
 import type { AssetEffect } from '../domain/actions/commands/asset-commands';
-import type { Command, Effect } from '../domain/actions/commands/command';
+import type { Command, Plan } from '../domain/actions/commands/command';
+import type { Removal } from '../domain/base/removal';
 import type { ConfigChange, ConfigProblem } from '../domain/config/schema/compare-config';
 import { formatBytes, formatCount, formatDuration, unknownText } from '../text/format';
 import { literal, shorten } from '../text/literal';
@@ -16,16 +17,8 @@ const maxValueLength = 120;
 
 type EffectOf<Kind extends AssetEffect['kind']> = Extract<AssetEffect, { readonly kind: Kind }>;
 
-/** Whether the command causes irreversible loss. If so, the user must type a name or number to confirm. */
-export function losesMessages(command: Command, effect: Effect): boolean {
-  if (effect.kind === 'messagesGo') return true;
-  if (effect.kind === 'messageGoes') return command.kind === 'messageDelete' && command.erase;
-  if (effect.kind === 'consumerGoes') return effect.ackPending !== 0 || effect.ofInterest;
-  return effect.kind === 'streamChanges' && (effect.seals || effect.messages !== 0);
-}
-
 /** Describes the effect of a stream or consumer command. */
-export function describeAssetEffect(t: Translate, command: Command, effect: AssetEffect): Consequences {
+export function describeAssetEffect(t: Translate, { command, removes }: Plan, effect: AssetEffect): Consequences {
   switch (effect.kind) {
     case 'streamComes':
       return {
@@ -40,7 +33,7 @@ export function describeAssetEffect(t: Translate, command: Command, effect: Asse
     case 'streamChanges':
       return describeStreamUpdate(t, effect);
     case 'messagesGo':
-      return { lost: describePurge(t, effect) };
+      return { lost: describePurge(t, effect, removes) };
     case 'messageGoes':
       return { lost: describeMessageDelete(t, command, effect) };
     case 'consumerComes':
@@ -54,7 +47,7 @@ export function describeAssetEffect(t: Translate, command: Command, effect: Asse
         ],
       };
     case 'consumerGoes':
-      return { lost: describeConsumerDelete(t, effect) };
+      return { lost: describeConsumerDelete(t, effect, removes) };
     case 'consumerPauses':
       return { change: describePause(t, command, effect) };
     case 'consumerResets':
@@ -90,15 +83,7 @@ function changeText(t: Translate, { field, before, after }: ConfigChange): strin
 }
 
 function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>): Consequences {
-  const { messages } = effect;
-  const lost =
-    messages === 0
-      ? []
-      : messages === null
-        ? [t('effects:deletesSome')]
-        : [t('effects:deletesCounted', { count: messages })];
   return {
-    lost,
     risk: effect.seals ? [t('effects:sealed')] : [],
     change: [
       ...describeProblems(t, effect.problems),
@@ -108,14 +93,13 @@ function describeStreamUpdate(t: Translate, effect: EffectOf<'streamChanges'>): 
   };
 }
 
-function describePurge(t: Translate, effect: EffectOf<'messagesGo'>): readonly string[] {
-  const { messages, isExact, before, consumers } = effect;
+function describePurge(t: Translate, effect: EffectOf<'messagesGo'>, removes: Removal | undefined): readonly string[] {
+  const { before, consumers } = effect;
   if (before === null) return [];
   const of = formatCount(before.messages);
+  const { atLeast, atMost } = removes ?? { atLeast: 0, atMost: 0 };
   return [
-    messages === null
-      ? t('effects:purgeUncounted', { of })
-      : t(isExact ? 'effects:purge' : 'effects:purgeAtMost', { count: messages, of }),
+    t(atLeast === atMost ? 'effects:purge' : 'effects:purgeAtMost', { count: atMost ?? before.messages, of }),
     t('effects:purgeThen'),
     ...(consumers === null || consumers === 0 ? [] : [t('effects:purgeConsumers', { count: consumers })]),
   ];
@@ -138,15 +122,20 @@ function describeMessageDelete(
   ];
 }
 
-function describeConsumerDelete(t: Translate, effect: EffectOf<'consumerGoes'>): readonly string[] {
-  const { ackPending, pending, waiting, isBound, ofInterest } = effect;
+function describeConsumerDelete(
+  t: Translate,
+  effect: EffectOf<'consumerGoes'>,
+  removes: Removal | undefined,
+): readonly string[] {
+  const { ackPending, pending, waiting, isBound } = effect;
   const counts = {
     ackPending: formatCount(ackPending),
     pending: formatCount(pending),
     waiting: formatCount(waiting),
   };
   return [
-    t(ofInterest ? 'effects:consumerDeleteInterest' : 'effects:consumerDelete'),
+    t('effects:consumerDelete'),
+    ...(removes === undefined ? [t('effects:messagesStay')] : []),
     ackPending === null ? t('effects:consumerUnread') : t('effects:consumerDeleteCounts', counts),
     ...(isBound ? [t('effects:consumerBound')] : []),
     t('effects:consumerRecreated'),

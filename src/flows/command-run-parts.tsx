@@ -1,9 +1,11 @@
+import { mayRemove } from '../contract/command-rights';
 import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
 import { deepEqual } from '../domain/base/equality';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 import { useAccountNames } from '../state/account/use-account-names';
 import { useStatus } from '../state/engine/use-engine-state';
+import { useLack } from '../state/sign-in/use-person';
 import { literal } from '../text/literal';
 import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
@@ -37,14 +39,15 @@ export interface ConfirmCommandButtonProps {
 }
 
 /** These cannot be undone even when no name has to be typed. */
-const alwaysDestructive: readonly Command['kind'][] = ['messageDelete', 'consumerDelete', 'consumerReset'];
+const alwaysDestructive: readonly Command['kind'][] = ['consumerDelete', 'consumerReset'];
 
 /** The button that sends the command. */
 export function ConfirmCommandButton({ plan, command, typed, onConfirm }: ConfirmCommandButtonProps) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
   const wanted = confirmationText(plan);
-  const refused = describeRefusal(t, plan, command, typed);
+  const lacksRight = useLack(mayRemove) !== null && plan.removes !== undefined;
+  const refused = lacksRight ? t('removal:needsRight') : describeRefusal(t, plan, command, typed);
   const target = commandTargetName(plan);
   return (
     <GuardedButton

@@ -1,4 +1,4 @@
-import { type Outcome, type Plan } from '../domain/actions/commands/command';
+import type { Effect, Outcome, Plan } from '../domain/actions/commands/command';
 import { subjectOf } from '../domain/actions/commands/subject';
 import { streamPlace } from '../domain/base/ids';
 import type { OpError } from '../domain/session/access/errors';
@@ -8,7 +8,6 @@ import type { Tone } from '../ui/tone';
 import type { Translate } from '../ui/translate';
 import { describeOutcome, targetText } from '../widgets/command-text';
 import { describeServiceRefusal } from '../widgets/service-refusal';
-import { losesMessages } from './asset-effect-text';
 
 /** What the confirm button names: the command's subject, or the part of it that changes. `null`: no leader is known. */
 export function commandTargetName({ command, basis }: Pick<Plan, 'command' | 'basis'>): string | null {
@@ -22,16 +21,22 @@ export function commandTargetName({ command, basis }: Pick<Plan, 'command' | 'ba
 }
 
 /** Returns the text that the user must type to confirm; `null` if none. */
-export function confirmationText({ command, effect, basis, risk }: Plan): string | null {
+export function confirmationText({ command, effect, basis, risk, removes }: Plan): string | null {
   if (risk !== undefined && 'stream' in command) return streamPlace(command.stream).name;
   if (effect.kind === 'quorumLowers') return effect.cluster;
   if (command.kind === 'streamScale') return command.replicas === 1 ? streamPlace(command.stream).name : null;
   if (command.kind === 'streamDelete') return streamPlace(command.stream).name;
   if (command.kind === 'streamPeerRemove') return command.server;
-  if (losesMessages(command, effect)) return commandTargetName({ command, basis });
-  if (command.kind !== 'serverRemove' || effect.kind !== 'serverGoes') return null;
+  if (command.kind !== 'serverRemove' || effect.kind !== 'serverGoes')
+    return removes !== undefined || isFinal(effect) ? commandTargetName({ command, basis }) : null;
   const name = targetText(command.target);
   return effect.lost.length === 0 ? name : `${name} ${String(effect.lost.length)}`;
+}
+
+/** Whether it does something that cannot be undone, apart from removing messages. */
+function isFinal(effect: Effect): boolean {
+  if (effect.kind === 'consumerGoes') return effect.ackPending !== 0;
+  return effect.kind === 'messagesGo' || (effect.kind === 'streamChanges' && effect.seals);
 }
 
 /** Describes an outcome: the notice's tone, its text, and the state that tests and tools read. */

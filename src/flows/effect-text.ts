@@ -8,17 +8,24 @@ import type { Translate } from '../ui/translate';
 import { targetText } from '../widgets/command-text';
 import { describeAssetEffect } from './asset-effect-text';
 import type { Consequences } from './consequences';
+import { describeLostPositions, describeSideEffect } from './removal-text';
 import { nameList } from '../text/name-list';
 
 /** Maximum names listed; the rest are counted. */
 const maxNamesShown = 6;
 
 /** Describes what a command will do. */
-export function describeEffect(
-  t: Translate,
-  { command, basis, effect }: Plan,
-  nameOf: (account: string) => string,
-): Consequences {
+export function describeEffect(t: Translate, plan: Plan, nameOf: (account: string) => string): Consequences {
+  const { lost = [], risk = [], ...rest } = describeOwnEffect(t, plan, nameOf);
+  return {
+    ...rest,
+    lost: [...describeSideEffect(t, plan), ...lost],
+    risk: [...describeLostPositions(t, plan), ...risk],
+  };
+}
+
+function describeOwnEffect(t: Translate, plan: Plan, nameOf: (account: string) => string): Consequences {
+  const { command, basis, effect } = plan;
   switch (effect.kind) {
     case 'leaderChanges': {
       if (basis.leader === null || effect.candidates.length === 0 || !isStepDown(command)) return {};
@@ -64,7 +71,7 @@ export function describeEffect(
     case 'consumerPauses':
     case 'consumerResets':
     case 'consumerUnpins':
-      return describeAssetEffect(t, command, effect);
+      return describeAssetEffect(t, plan, effect);
     case 'changeEnds':
       return {
         change: [

@@ -1,5 +1,5 @@
 import type { StoredData } from '../domain/config/stream/stored-data';
-import { counter, field, fields, optional, timeOrNull, type ReplyFields } from './decode';
+import { counter, field, fields, optional, size, timeOrNull, type ReplyFields } from './decode';
 
 /** The message counts and timestamps in a `STREAM.INFO` reply. */
 export function storedOf(reply: ReplyFields): StoredData {
@@ -7,6 +7,10 @@ export function storedOf(reply: ReplyFields): StoredData {
   return {
     messages: field(state, 'messages', counter),
     bytes: optional(state, 'bytes', counter, 0),
+    firstSeq: optional(state, 'first_seq', counter, 0),
+    lastSeq: optional(state, 'last_seq', counter, 0),
+    subjectCount: optional(state, 'num_subjects', size, 0),
+    consumerCount: optional(state, 'consumer_count', size, 0),
     firstTime: optional(state, 'first_ts', timeOrNull, null),
     lastTime: optional(state, 'last_ts', timeOrNull, null),
     at: optional(reply, 'ts', timeOrNull, null),

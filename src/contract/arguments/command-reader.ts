@@ -10,7 +10,8 @@ import {
 } from '../../domain/actions/commands/command';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { clusterName, peerId } from '../../domain/base/ids';
-import { mayConfirmEmergency, mayRun } from '../command-rights';
+import type { Removal } from '../../domain/base/removal';
+import { mayConfirmEmergency, mayRemove, mayRun } from '../command-rights';
 import { limitsOf, maxConfigLength } from '../limits';
 import {
   account,
@@ -91,8 +92,14 @@ export const planBasis = shape<PlanBasis>({
   asked: v.exactOptional(v.string()),
 });
 
+/** The engine sends no change that removes messages unless its confirmed plan has this. */
+export const confirmedRemoval = v.exactOptional(
+  limited(shape<Removal>({ atLeast: count, atMost: v.nullable(count) }), mayRemove),
+);
+
 export const confirmedPlan = shape<ConfirmedPlan>({
   command,
   basis: planBasis,
+  removes: confirmedRemoval,
   emergency: v.exactOptional(limited(v.literal(true), mayConfirmEmergency)),
 });

@@ -8,7 +8,7 @@ import type { StreamVerification } from '../../domain/runs/verification';
 import type { Need } from '../../domain/session/access/grants';
 import type { Result } from '../../lib/result';
 import { allows, ofAccount, ofCluster } from '../access';
-import { command, planBasis } from '../arguments/command-reader';
+import { command, confirmedRemoval, planBasis } from '../arguments/command-reader';
 import { byKind, domain, list, localTime, server, shape, stream, text, upTo, whole } from '../arguments/fields';
 import { limited } from '../arguments/reading';
 import { failed } from '../audit-rule';
@@ -75,7 +75,7 @@ export const runsContract = {
     access: actionAccess,
     args: v.object({
       action: limited(bulkAction, (rights, { kind }) => mayRun(rights, kind)),
-      streams: list(v.object({ stream, basis: planBasis }), maxBulkStreams),
+      streams: list(v.object({ stream, basis: planBasis, removes: confirmedRemoval }), maxBulkStreams),
       resumes: v.nullable(runId),
     }),
     value: typed<RunStart>(),

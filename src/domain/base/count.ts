@@ -31,6 +31,10 @@ export function max(a: Count, b: Count): Count {
   return a < b ? b : a;
 }
 
+export function min(a: Count, b: Count): Count {
+  return a < b ? a : b;
+}
+
 /** The nearest `number`; only for charts and ratios. */
 export function approximate(value: Count): number {
   return Number(value);

@@ -9,3 +9,12 @@ export interface Removal {
   /** `null`: no upper bound is known. */
   readonly atMost: Count | null;
 }
+
+interface Removing {
+  readonly removes?: Removal;
+}
+
+/** Whether a fresh plan removes messages although the confirmed one did not. */
+export function removesUnconfirmed(confirmed: Removing, fresh: Removing): boolean {
+  return fresh.removes !== undefined && confirmed.removes === undefined;
+}

@@ -57,7 +57,11 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
       ? [stream.account]
       : [],
   );
-  const confirmed = allowed.map(({ stream, plan }) => ({ stream: stream.key, basis: plan.basis }));
+  const confirmed = allowed.map(({ stream, plan: { basis, removes } }) => ({
+    stream: stream.key,
+    basis,
+    ...(removes && { removes }),
+  }));
   const count = allowed.length;
   const done = new Set(
     allowed.flatMap(({ stream }, at) => (run?.states[at] && isStepDone(run.states[at]) ? [stream] : [])),

@@ -39,10 +39,10 @@ export function nameStreams(t: Translate, streams: readonly Pick<StreamModel, 'a
 }
 
 /** One stream's part in the consequences, in a few words. */
-export function describeShare(t: Translate, { effect, basis }: Plan): string {
+export function describeShare(t: Translate, { effect, basis, removes }: Plan): string {
   if (effect.kind === 'replicasChange') return t('bulk:share.scale', { from: effect.from, to: effect.to });
   if (effect.kind === 'copyGoes') return formatBytes(effect.bytes);
-  if (effect.kind === 'messagesGo' || effect.kind === 'streamGoes')
-    return t('bulk:share.messages', { messages: formatCount(effect.messages) });
+  if (effect.kind === 'messagesGo') return t('bulk:share.messages', { messages: formatCount(removes?.atMost ?? null) });
+  if (effect.kind === 'streamGoes') return t('bulk:share.messages', { messages: formatCount(effect.messages) });
   return t('actions:preflight.leader', { leader: literal(basis.leader ?? '') });
 }

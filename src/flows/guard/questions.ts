@@ -8,6 +8,7 @@ import { joinSentences } from '../../text/locale';
 import { useTranslation, type MessageKey, type MessageValues, type Translate } from '../../ui/translate';
 import { commandMessageKey, commandTargetPath } from '../../widgets/command-text';
 import { commandTargetName } from '../command-text';
+import { describeSideEffect } from '../removal-text';
 
 /** Makes a name fit into a sentence for the host. */
 export const named = (name: string): string => shorten(literal(name), 300);
@@ -36,15 +37,17 @@ function pathOf(target: Target): readonly string[] {
 export function commandQuestion(t: Translate, plan: Plan, nameOf: (account: string) => string): HostQuestion {
   const summary = summaryOf(t, plan, named(commandTargetPath(plan.command, nameOf)));
   const risk = plan.risk === undefined ? '' : t(`moves:risk.${plan.risk}`);
-  return { action: plan.command.kind, summary: joinSentences([summary, risk]) };
+  return {
+    action: plan.command.kind,
+    summary: joinSentences([summary, ...describeSideEffect(t, plan).slice(0, 1), risk]),
+  };
 }
 
 function summaryOf(t: Translate, plan: Plan, target: string): string {
-  const { command, effect } = plan;
-  if (effect.kind === 'messagesGo' && effect.messages !== null)
-    return t('guard:purge', { target, count: effect.messages });
+  const { command, effect, removes } = plan;
+  if (effect.kind === 'messagesGo' && removes?.atMost != null)
+    return t('guard:purge', { target, count: removes.atMost });
   if (effect.kind === 'streamChanges' && effect.seals) return t('guard:seal', { target });
-  if (effect.kind === 'streamChanges' && effect.messages !== 0) return t('guard:lossyUpdate', { target });
   const key = commandMessageKey(command);
   if (isOfCluster(key)) return t(`actions:title.${key}`, { name: target });
   return t(`guard:command.${key}`, { target, detail: named(commandTargetName(plan) ?? '') });

@@ -13,6 +13,7 @@ import clients from './en/clients';
 import consumer from './en/consumer';
 import balance from './en/balance';
 import refusals from './en/refusals';
+import removal from './en/removal';
 import effects from './en/effects';
 import evacuate from './en/evacuate';
 import expected from './en/expected';
@@ -65,6 +66,7 @@ export const pageMessages = {
   effects,
   balance,
   refusals,
+  removal,
   evacuate,
   expected,
   'findings-accounts': findingsAccounts,

@@ -23,7 +23,7 @@ describe('stream info from the leader', () => {
           messages: 3,
           firstSeq: 5,
           lastSeq: 9_007_199_254_740_993n,
-          deleted: 2,
+
           consumers: 1,
           denyDelete: true,
           sealed: false,

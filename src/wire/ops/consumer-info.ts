@@ -20,10 +20,17 @@ import { exact } from '../exact';
 import { apiFamily } from '../family';
 
 /** `CONSUMER.INFO`: the consumer's state and configuration. */
-export const consumerInfoReply = apiFamily<ConsumerInfoResult>('CONSUMER.INFO', (reply) => {
+export const consumerInfoReply = apiFamily<ConsumerInfoResult>('CONSUMER.INFO', consumerInfoOf);
+
+/** One page of `CONSUMER.LIST`. */
+export const consumerStatesReply = apiFamily('CONSUMER.LIST', (reply) =>
+  rows(reply, 'consumers', (row) => consumerInfoOf(fields(row))),
+);
+
+function consumerInfoOf(reply: ReplyFields): ConsumerInfoResult {
   const given = field(reply, 'config', fields);
   return { facts: factsOf(reply, given), ...readConsumerConfig(exact(given)) };
-});
+}
 
 function factsOf(reply: ReplyFields, config: ReplyFields): ConsumerFacts {
   const delivered = field(reply, 'delivered', fields);

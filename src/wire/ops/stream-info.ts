@@ -33,7 +33,6 @@ export const streamInfoReply = apiFamily<StreamInfoResponse>('STREAM.INFO', (rep
       firstSeq: field(state, 'first_seq', counter),
       lastSeq: field(state, 'last_seq', counter),
       lastTime,
-      deleted: optional(state, 'num_deleted', counter, 0),
       consumers: optional(state, 'consumer_count', size, 0),
       sealed: optional(config, 'sealed', flag, false),
       denyDelete: optional(config, 'deny_delete', flag, false),

@@ -1,6 +1,6 @@
 import { approximate, type Count } from '../../base/count';
 import type { ServerName, StreamKey } from '../../base/ids';
-import type { Command, Effect, Plan } from '../commands/command';
+import type { Command, Plan } from '../commands/command';
 
 /** One action, for many streams. */
 export type BulkAction =
@@ -67,8 +67,8 @@ const nothing: BulkTotals = {
   uncounted: 0,
 };
 
-export function bulkTotals(plans: readonly Pick<Plan, 'effect'>[]): BulkTotals {
-  const parts = plans.map(({ effect }) => ({ ...nothing, ...totalsOf(effect) }));
+export function bulkTotals(plans: readonly Pick<Plan, 'effect' | 'removes'>[]): BulkTotals {
+  const parts = plans.map((plan) => ({ ...nothing, ...totalsOf(plan) }));
   const sum = (field: keyof BulkTotals) => parts.reduce((total, part) => total + part[field], 0);
   return {
     replicasAdded: sum('replicasAdded'),
@@ -80,20 +80,20 @@ export function bulkTotals(plans: readonly Pick<Plan, 'effect'>[]): BulkTotals {
   };
 }
 
-function totalsOf(effect: Effect): Partial<BulkTotals> {
+function totalsOf({ effect, removes }: Pick<Plan, 'effect' | 'removes'>): Partial<BulkTotals> {
   if (effect.kind === 'copyGoes') return { ...copying(1, effect.bytes), replicasRemoved: 1 };
   if (effect.kind === 'replicasChange') {
     const added = effect.to - effect.from;
     return added > 0 ? copying(added, effect.bytes) : { replicasRemoved: -added };
   }
   if (effect.kind === 'messagesGo')
-    return { messagesLost: approximate(effect.messages ?? 0), uncounted: Number(effect.messages === null) };
+    return { messagesLost: approximate(removes?.atMost ?? 0), uncounted: Number(removes?.atMost === null) };
   if (effect.kind !== 'streamGoes') return {};
   const { messages, consumers, unseen, moreConsumers = false } = effect;
   return {
     messagesLost: approximate(messages ?? 0),
     consumersLost: consumers ?? 0,
-    uncounted: Number(messages === null || consumers === null || unseen || moreConsumers),
+    uncounted: Number(messages === null || removes?.atMost === null || consumers === null || unseen || moreConsumers),
   };
 }
 

@@ -173,3 +173,17 @@ describe('a run of confirmed plans', () => {
     });
   });
 });
+
+it('a step that has come to remove messages is run only if its confirmed plan removed some', async () => {
+  const removes = { atLeast: 3, atMost: 3 };
+  const fresh = { ...planOf(n1), removes };
+  const states: SequenceStepState[] = [];
+  const port: SequencePort = {
+    plan: () => Promise.resolve(ok(fresh)),
+    run: () => Promise.resolve(ok(verified)),
+    pause: () => Promise.resolve(),
+    alarm: () => null,
+  };
+  await runSteps([fresh, planOf(n1)], port, (index, state) => void (states[index] = state));
+  expect(states).toMatchObject([{ kind: 'verified' }, stop({ kind: 'refused', reason: 'removesMessages' })]);
+});

@@ -1,5 +1,6 @@
 import type { Result } from '../../../lib/result';
 import type { ServerName } from '../../base/ids';
+import { removesUnconfirmed } from '../../base/removal';
 import type { OpError } from '../../session/access/errors';
 import type { Command, ConfirmedPlan, NotVerifiedReason, Outcome, Plan } from '../commands/command';
 import { isTransientRefusal, type RefusalReason } from '../commands/refusal';
@@ -111,6 +112,8 @@ async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepS
   if (permit.kind === 'refused') return stopped({ kind: 'refused', reason: permit.reason });
   if ('basis' in step && !sameBasis(basis, { ...step.basis, leader: basis.leader }))
     return stopped({ kind: 'refused', reason: 'planChanged' });
+  if (removesUnconfirmed('basis' in step ? step : {}, planned.value))
+    return stopped({ kind: 'refused', reason: 'removesMessages' });
   const ran = await port.run(planned.value);
   return ran.ok ? stateOf(ran.value) : stopped({ kind: 'notSent', error: ran.error });
 }

@@ -3,6 +3,7 @@ import type { DurationMs, LocalMs } from '../../base/time';
 import { allAtLeast, type Version } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { Comparisons } from '../../cluster/verification/comparison';
+import type { StoredMessages } from '../../config/removal/stored-messages';
 import type { AccessLevel } from '../../session/access/levels';
 import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from './command';
 import type { Preflight, PreflightResult } from './preflight';
@@ -20,6 +21,8 @@ export interface PermitContext {
   readonly apiPrefix: (account: AccountId, domain: DomainName) => readonly string[] | null;
   /** What was asked for this command alone; see {@link Action.preflight}. */
   readonly preflight?: PreflightResult;
+  /** What was read to count the messages that the command removes; `null` if nothing was. */
+  readonly stored?: StoredMessages | null;
   /** What verifying replicas has found. */
   readonly comparisons?: Comparisons | undefined;
 }

@@ -96,15 +96,9 @@ export type AssetEffect =
       readonly seals: boolean;
       /** Replicas are added or removed. */
       readonly moves: boolean;
-      /** Messages that a tighter limit deletes immediately; `null`: an unknown number. */
-      readonly messages: Count | null;
     }
   | {
       readonly kind: 'messagesGo';
-      /** `null` if unknown. */
-      readonly messages: Count | null;
-      /** If false, `messages` is an upper bound. */
-      readonly isExact: boolean;
       /** The stream's message count and sequences; `null` if they were not read. */
       readonly before: StreamPosition | null;
       /** The sequence of the first message that matches the filter; `null` without a match or a filter. */
@@ -129,8 +123,6 @@ export type AssetEffect =
       readonly pending: Count | null;
       readonly waiting: Count | null;
       readonly isBound: boolean;
-      /** Deleting the consumer also deletes messages that no other consumer is interested in. */
-      readonly ofInterest: boolean;
     }
   | {
       readonly kind: 'consumerPauses';

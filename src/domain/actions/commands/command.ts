@@ -210,6 +210,8 @@ export interface Plan {
   readonly effect: Effect;
   /** Absent if the change removes no stored message. Otherwise it is confirmed as a purge is, and needs that right. */
   readonly removes?: Removal;
+  /** The consumers whose position the change can lose, other than those that it deletes or resets on purpose. */
+  readonly losesPositions?: readonly ConsumerKey[];
   /** The request to send; `null` if it cannot be built. */
   readonly request: ChangeRequest | null;
   /** The equivalent `nats` command. */
@@ -229,7 +231,7 @@ export interface Plan {
 export type AuditOutage = 'down' | 'notFound' | 'rejecting';
 
 /** All that the engine takes from a plan that a page returns: what to do, and the state that was confirmed. */
-export interface ConfirmedPlan extends Pick<Plan, 'command' | 'basis'> {
+export interface ConfirmedPlan extends Pick<Plan, 'command' | 'basis' | 'removes'> {
   /** An administrator wants it sent even if a required audit stream does not store its entry. */
   readonly emergency?: true;
 }

@@ -1,8 +1,11 @@
 import type { Count } from '../../base/count';
 import type { AccountId, ConsumerKey, DomainName, ServerId, StreamKey, StreamName } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
+import type { ConsumerEdit } from '../../config/consumer/compare-consumer';
+import type { ConsumerConfig } from '../../config/consumer/fields';
 import type { ConsumerFacts } from '../../config/consumer/info';
 import type { ConfigComparison, ConfigText } from '../../config/schema/compare-config';
+import type { StreamEdit } from '../../config/stream/diff';
 import type { ConnectionFacts } from '../../replies/servers';
 import type { MessageSummary, StreamPosition } from './asset-commands';
 
@@ -64,11 +67,26 @@ export type PreflightResult =
       readonly own: boolean;
     }
   | { readonly kind: 'leaderless'; readonly since: LocalMs }
-  /** `content`: `null` if the stream does not exist. */
-  | { readonly kind: 'streamAgainst'; readonly comparison: ConfigComparison; readonly content?: StreamContent | null }
-  | { readonly kind: 'consumerAgainst'; readonly comparison: ConfigComparison; readonly facts: ConsumerFacts | null }
+  /** `content`: `null` if the stream does not exist. `edit`: absent then too, and if the request cannot be read. */
+  | {
+      readonly kind: 'streamAgainst';
+      readonly comparison: ConfigComparison;
+      readonly content?: StreamContent | null;
+      readonly edit?: StreamEdit;
+    }
+  | {
+      readonly kind: 'consumerAgainst';
+      readonly comparison: ConfigComparison;
+      readonly facts: ConsumerFacts | null;
+      readonly edit?: ConsumerEdit;
+    }
   /** `first`: the first message at or after its start time; `null` if there is none. */
-  | { readonly kind: 'consumer'; readonly facts: ConsumerFacts; readonly first?: Count | null }
+  | {
+      readonly kind: 'consumer';
+      readonly facts: ConsumerFacts;
+      readonly config: ConsumerConfig;
+      readonly first?: Count | null;
+    }
   /** `CONSUMER.INFO`: the stream has no such consumer (10014). */
   | { readonly kind: 'consumerGone' }
   | { readonly kind: 'streamContent'; readonly content: StreamContent }
@@ -84,8 +102,6 @@ export interface StreamContent extends StreamPosition {
   readonly sealed: boolean;
   readonly denyDelete: boolean;
   readonly denyPurge: boolean;
-  /** The number of sequences between the first and the last that have no message. */
-  readonly deleted: Count;
   readonly consumers: number;
   /** Messages that match the filter, or all without one; `null` if there are too many subjects to count. */
   readonly matching: Count | null;

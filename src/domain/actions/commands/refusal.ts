@@ -131,7 +131,9 @@ export type RefusalReason =
   | 'untilPassed'
   | 'notPinned'
   /** The deliver policy does not allow starting at that sequence. */
-  | 'resetNotAllowed';
+  | 'resetNotAllowed'
+  /** Just before sending, the change would remove messages, although the confirmed plan did not. */
+  | 'removesMessages';
 
 /** Refusals that an election or a slow reply can cause in a healthy cluster, and that the next poll may clear. */
 const transientReasons: ReadonlySet<RefusalReason> = new Set([

@@ -10,8 +10,10 @@ import type { RefusalReason } from '../commands/refusal';
 import { sameBasis } from '../preconditions/group';
 import { consumerCreate, consumerUpdate } from './consumer-config';
 import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery';
+import { withLostPositions } from './lost-positions';
 import { metaRescue } from './meta-rescue';
 import { metaStepDown } from './meta-step-down';
+import { withRemoval } from './removal';
 import { clientClose, clientNudge, serverReload } from './server-calls';
 import { serverEvacuate } from './server-evacuate';
 import { serverRemove } from './server-remove';
@@ -58,7 +60,8 @@ const actions: Actions = {
 
 /** Plans a command against the current model. */
 export function planCommand(model: ClusterModel, command: Command, context: PermitContext): Plan {
-  const plan = withinLevel(model, planOf(model, command.kind, command, context), context);
+  const own = withinLevel(model, planOf(model, command.kind, command, context), context);
+  const plan = withLostPositions(withRemoval(own, model, context), model, context);
   const place = accountAndDomainOf(command);
   if (place === null) return plan;
   const { cli, olderCli } = plan;

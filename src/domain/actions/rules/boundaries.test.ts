@@ -4,6 +4,7 @@ import { modelOf, Replay } from '../../../testing/replay';
 import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import { serverMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
+import { consumerConfig } from '../../config/consumer/fields';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import { rescueChecks, type Command, type Permit } from '../commands/command';
 import { noPreflightResult, type PreflightResult } from '../commands/preflight';
@@ -147,7 +148,7 @@ const facts = {
   ...{ reportedAt: serverMs(1000), deliverPolicy: 'all', startSequence: 0, isPush: false, internal: false },
   ...{ priorityPolicy: 'pinned_client', priorityGroups: [{ name: 'a', client: 'one', since: serverMs(5) }] },
 } as const;
-const reported: PreflightResult = { kind: 'consumer', facts };
+const reported: PreflightResult = { kind: 'consumer', facts, config: consumerConfig({}) };
 const client = { kind: 'client', own: false, client: null } as const;
 
 type Gate = readonly [since: string, below: string, command: Command, looked: PreflightResult];

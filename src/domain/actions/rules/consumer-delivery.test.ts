@@ -3,6 +3,7 @@ import { aCluster, at } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { accountId, consumerKey, consumerName, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import { serverMs } from '../../base/time';
+import { consumerConfig } from '../../config/consumer/fields';
 import type { ConsumerFacts } from '../../config/consumer/info';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { AssetCommand } from '../commands/asset-commands';
@@ -46,9 +47,11 @@ const facts: ConsumerFacts = {
   ],
   internal: false,
 };
+const config = consumerConfig({ name: 'C' });
 const reported = (change: Partial<ConsumerFacts> = {}): PreflightResult => ({
   kind: 'consumer',
   facts: { ...facts, ...change },
+  config,
 });
 const plan = (command: AssetCommand, preflight: PreflightResult = reported(), on = model) =>
   planCommand(on, command, { ...context, preflight });
@@ -64,7 +67,7 @@ describe('deleting a consumer', () => {
     expect(plan(command)).toMatchObject({
       permit: { kind: 'allowed' },
       basis: { leader: 'n2', asked: 'then' },
-      effect: { kind: 'consumerGoes', ackPending: 6, pending: 90, ofInterest: false },
+      effect: { kind: 'consumerGoes', ackPending: 6, pending: 90 },
       request: { subject: ['APP', '$JS', 'API', 'CONSUMER', 'DELETE', 'S', 'C'], body: '' },
       cli: 'nats consumer rm S C --force',
     });
@@ -141,7 +144,7 @@ describe('a reset', () => {
     expect(plan({ ...command, sequence: 20 }, from).permit).toEqual({ kind: 'allowed' });
     // Not earlier than the first message after its start time.
     const late = { ...facts, deliverPolicy: 'by_start_time' };
-    const since = (first: number | null): PreflightResult => ({ kind: 'consumer', facts: late, first });
+    const since = (first: number | null): PreflightResult => ({ kind: 'consumer', facts: late, config, first });
     expect(plan({ ...command, sequence: 19 }, since(20)).permit).toEqual(refused('resetNotAllowed'));
     expect(plan({ ...command, sequence: 20 }, since(20)).permit).toEqual({ kind: 'allowed' });
     expect(plan({ ...command, sequence: 20 }, since(null)).permit).toEqual(refused('resetNotAllowed'));

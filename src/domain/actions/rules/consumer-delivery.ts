@@ -35,7 +35,6 @@ export const consumerDelete: Action<Delete> = {
   plan: (model, command, context) => {
     const at = consumerAddress(command.consumer);
     const facts = factsIn(context.preflight);
-    const { config } = model.streams.get(at.stream) ?? {};
     return assetPlan(command, at.stream, context, {
       reason: consumerRefusal(model, at, facts, context) ?? (isSystemMade(at.stream) ? 'systemMade' : null),
       basis: consumerBasis(facts),
@@ -45,7 +44,6 @@ export const consumerDelete: Action<Delete> = {
         pending: facts?.pending ?? null,
         waiting: facts?.waiting ?? null,
         isBound: facts?.pushBound ?? false,
-        ofInterest: config?.retention === 'interest',
       },
       request: { tokens: tokensOf('DELETE', at), body: '' },
       cli: cliOf('rm', at),

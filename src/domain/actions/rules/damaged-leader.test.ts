@@ -27,7 +27,7 @@ const toOneReplica: ConfigComparison = {
   problems: [],
   seals: false,
   moves: true,
-  messages: 9,
+
   candidates: [],
 };
 

@@ -33,7 +33,6 @@ const held: ConfigComparison = {
   problems: [],
   seals: false,
   moves: false,
-  messages: 0,
   candidates: [],
 };
 const streamHeld = (change: Partial<ConfigComparison> = {}): PreflightResult => ({

@@ -196,6 +196,5 @@ function changesEffect(comparison: ConfigComparison | null): Effect {
     problems: comparison?.problems ?? [],
     seals: comparison?.seals ?? false,
     moves: comparison?.moves ?? false,
-    messages: comparison === null ? 0 : comparison.messages,
   };
 }

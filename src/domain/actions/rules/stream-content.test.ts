@@ -17,7 +17,6 @@ const content: StreamContent = {
   messages: 90,
   firstSeq: 11,
   lastSeq: 100,
-  deleted: 0,
   consumers: 2,
   sealed: false,
   denyDelete: false,
@@ -50,24 +49,33 @@ const refused = (reason: string) => ({ kind: 'refused', reason });
 
 describe('a purge', () => {
   it.each([
-    [{}, '', 90, true],
-    [{ keep: 10 }, '{"keep":10}', 80, true],
-    [{ upToSequence: 31 }, '{"seq":31}', 20, true],
-    [{ upToSequence: 101 }, '{"seq":101}', 90, true],
-    [{ filter: 'S.a' }, '{"filter":"S.a"}', 90, true],
-    [{ filter: 'S.a', upToSequence: 31 }, '{"filter":"S.a","seq":31}', 20, false],
-    [{ upToSequence: 9_007_199_254_740_993n }, '{"seq":9007199254740993}', 90, true],
-  ] as const)('%o is sent as %s and counts %s messages', (change, body, messages, isExact) => {
+    [{}, '', 90, 90],
+    [{ keep: 10 }, '{"keep":10}', 80, 80],
+    [{ upToSequence: 31 }, '{"seq":31}', 20, 20],
+    [{ upToSequence: 101 }, '{"seq":101}', 90, 90],
+    [{ filter: 'S.a' }, '{"filter":"S.a"}', 90, 90],
+    [{ filter: 'S.a', upToSequence: 31 }, '{"filter":"S.a","seq":31}', 20, 20],
+    [{ upToSequence: 9_007_199_254_740_993n }, '{"seq":9007199254740993}', 90, 90],
+  ] as const)('%o is sent as %s and counts %s messages', (change, body, messages, least) => {
     expect(planned(purge(change), contentOf())).toMatchObject({
       basis: { leader: 'n1', asked: 'then' },
-      effect: { kind: 'messagesGo', messages, isExact, consumers: 2 },
+      effect: { kind: 'messagesGo', consumers: 2 },
+      removes: { atLeast: least, atMost: messages },
       request: { subject: ['APP', '$JS', 'API', 'STREAM', 'PURGE', 'S'], body },
     });
   });
 
-  it('gives an upper bound when sequences have gaps, and no count when matches were not counted', () => {
-    expect(planned(purge({ upToSequence: 31 }), contentOf({ deleted: 5 })).effect).toMatchObject({ isExact: false });
-    expect(planned(purge({ filter: 'S.*' }), contentOf({ matching: null })).effect).toMatchObject({ messages: null });
+  it('gives bounds when sequences have gaps, or the matches are elsewhere or were not counted', () => {
+    expect(planned(purge({ upToSequence: 31 }), contentOf({ lastSeq: 105 })).removes).toEqual({
+      atLeast: 15,
+      atMost: 20,
+    });
+    const some = planned(purge({ filter: 'S.a', upToSequence: 31 }), contentOf({ matching: 30 }));
+    expect(some.removes).toEqual({ atLeast: 0, atMost: 20 });
+    expect(planned(purge({ filter: 'S.*' }), contentOf({ matching: null })).removes).toEqual({
+      atLeast: 0,
+      atMost: 90,
+    });
   });
 
   it.each([

@@ -1,4 +1,4 @@
-import { add, compare, max, subtract, type Count } from '../../base/count';
+import { add, compare, subtract, type Count } from '../../base/count';
 import { streamPlace } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
 import { isSystemMade } from '../../base/system-streams';
@@ -10,6 +10,7 @@ import { noPreflightResult, type PreflightResult, type StreamContent } from '../
 import type { RefusalReason } from '../commands/refusal';
 import { basisOf } from '../preconditions/group';
 import { assetPlan, jsonBody, streamRefusal } from './asset';
+import { purgeRemoval } from './removal';
 
 type PurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
 type MessageDelete = Extract<Command, { kind: 'messageDelete' }>;
@@ -25,13 +26,12 @@ export const streamPurge: Action<PurgeCommand> = {
   preflight: (_model, { stream, filter }) => ({ kind: 'streamContent', stream, filter }),
   plan: (model, command, context) => {
     const content = contentIn(context.preflight);
-    const effect = purgeEffect(command, content);
     const { name } = streamPlace(command.stream);
     const { filter, upToSequence, keep } = command;
     return assetPlan(command, command.stream, context, {
-      reason: purgeRefusal(model, command, content, effect, context),
+      reason: purgeRefusal(model, command, content, context),
       basis: basisIn(model, command.stream, content?.created),
-      effect,
+      effect: purgeEffect(content),
       request: {
         tokens: ['STREAM', 'PURGE', name],
         body: isFullPurge(command) ? '' : jsonBody({ filter, seq: upToSequence, keep }),
@@ -113,11 +113,11 @@ function basisIn(model: ClusterModel, key: PurgeCommand['stream'], asked: string
 
 function purgeRefusal(
   model: ClusterModel,
-  { stream, filter, upToSequence, keep }: PurgeCommand,
+  command: PurgeCommand,
   content: StreamContent | null,
-  effect: MessagesGo,
   context: PermitContext,
 ): RefusalReason | null {
+  const { stream, filter, upToSequence, keep } = command;
   const reason = streamRefusal(model, stream, context);
   if (reason !== null) return reason;
   if (isSystemMade(stream)) return 'systemMade';
@@ -128,7 +128,7 @@ function purgeRefusal(
   if (content.sealed) return 'sealed';
   if (content.denyPurge) return 'purgeDenied';
   if (upToSequence !== null && compare(upToSequence, add(content.lastSeq, 1)) > 0) return 'sequenceBeyond';
-  return effect.messages === 0 ? 'unchanged' : null;
+  return purgeRemoval(command, context.preflight) === undefined ? 'unchanged' : null;
 }
 
 function deleteRefusal(
@@ -147,26 +147,11 @@ function deleteRefusal(
   return preflight.content.denyDelete ? 'deleteDenied' : null;
 }
 
-/** Counts from the stream's own report. Gaps between its messages make some counts upper bounds. */
-function purgeEffect(command: PurgeCommand, content: StreamContent | null): MessagesGo {
+function purgeEffect(content: StreamContent | null): MessagesGo {
   const kind = 'messagesGo';
-  if (content === null)
-    return { kind, messages: null, isExact: false, before: null, firstMatching: null, consumers: null };
+  if (content === null) return { kind, before: null, firstMatching: null, consumers: null };
   const { messages, firstSeq, lastSeq, firstMatching, consumers } = content;
-  return { kind, ...counted(command, content), before: { messages, firstSeq, lastSeq }, firstMatching, consumers };
-}
-
-function counted(
-  { filter, upToSequence, keep }: PurgeCommand,
-  content: StreamContent,
-): Pick<MessagesGo, 'messages' | 'isExact'> {
-  const all = filter === null ? content.messages : content.matching;
-  if (all === null) return { messages: null, isExact: false };
-  if (keep !== null) return { messages: max(subtract(all, keep), 0), isExact: true };
-  if (upToSequence === null || compare(upToSequence, content.lastSeq) > 0) return { messages: all, isExact: true };
-  const span = max(subtract(upToSequence, content.firstSeq), 0);
-  const isExact = span === 0 || (filter === null && content.deleted === 0);
-  return { messages: compare(span, all) < 0 ? span : all, isExact };
+  return { kind, before: { messages, firstSeq, lastSeq }, firstMatching, consumers };
 }
 
 /** Whether the targeted messages are gone. Messages that arrived in the meantime do not count. */

@@ -70,7 +70,7 @@ describe('deleting a stream', () => {
   });
 
   it('is verified only when the account reports that the stream does not exist', () => {
-    expect(preflightOf(model, command)).toEqual({ kind: 'streamConfig', account: 'APP', domain: '', stream: 'S' });
+    expect(preflightOf(model, command)).toEqual({ kind: 'streamContent', stream: command.stream, filter: null });
     expect(verdictOf(model, plan(), gone)).toEqual({ kind: 'done', result: { kind: 'deleted' } });
     expect(verdictOf(model, plan())).toEqual({ kind: 'open', reason: 'timeout' });
   });

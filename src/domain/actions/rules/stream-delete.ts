@@ -18,10 +18,7 @@ export const streamDelete: Action<StreamDelete> = {
   reply: 'success',
   changesPeers: false,
   isForAnyGroup: true,
-  preflight: (_model, { stream: key }) => {
-    const { account, domain, name } = streamPlace(key);
-    return { kind: 'streamConfig', account, domain, stream: name };
-  },
+  preflight: (_model, { stream }) => ({ kind: 'streamContent', stream, filter: null }),
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);
     const { account, domain, name } = streamPlace(command.stream);
@@ -32,7 +29,7 @@ export const streamDelete: Action<StreamDelete> = {
       permit: reason === null ? { kind: 'allowed' } : { kind: 'refused', reason },
       // A recreated stream with the same name must not be deleted.
       basis: { ...(stream ? basisOf(stream) : { leader: null, members: [] }), asked: String(stream?.created ?? '') },
-      effect: effectOf(stream),
+      effect: effectOf(stream, context),
       request: prefix === null ? null : { subject: [...prefix, 'STREAM', 'DELETE', name], body: '' },
       cli: natsCommand('stream rm', [name], ['--force']),
       madeAt: context.now,
@@ -52,10 +49,10 @@ function refusal(model: ClusterModel, stream: StreamModel | undefined, context: 
   return administrationRefusal(model, stream.domain);
 }
 
-function effectOf(stream: StreamModel | undefined): Effect {
+function effectOf(stream: StreamModel | undefined, { preflight }: PermitContext): Effect {
   return {
     kind: 'streamGoes',
-    messages: stream?.state?.messages ?? null,
+    messages: preflight?.kind === 'streamContent' ? preflight.content.messages : (stream?.state?.messages ?? null),
     bytes: stream?.state?.bytes ?? null,
     consumers: stream?.consumers?.count ?? null,
     ...(stream?.consumers?.complete === false ? { moreConsumers: true } : {}),

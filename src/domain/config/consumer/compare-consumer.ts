@@ -24,13 +24,19 @@ export interface CurrentConsumer extends ParsedConfig<ConsumerConfig> {
   readonly created: string;
 }
 
+/** Both configurations are effective ones. `before`: `null` for a new consumer. */
+export interface ConsumerEdit {
+  readonly before: ConsumerConfig | null;
+  readonly after: ConsumerConfig;
+}
+
 /** Compares a requested consumer configuration with the current one (`null` if there is none). */
 export function compareConsumerConfig(
   text: string,
   present: CurrentConsumer | null,
   stream: StreamName,
   environment: Omit<ConsumerContext, 'edited'>,
-): ConfigComparison {
+): ConfigComparison & { readonly edit?: ConsumerEdit } {
   const { reading, problems } = readRequestedConfig(text, readConsumerConfig);
   const current = {
     present: present && jsonText(consumerSettings(present.config, present.unknown)),
@@ -58,6 +64,7 @@ export function compareConsumerConfig(
       ...misreadProblems(present?.misread ?? []),
       ...blockingProblems(consumerFields, validateConsumer(config, context)),
     ],
+    edit: { before: present?.config ?? null, after: effective },
     changes:
       present === null ? [] : configChanges(consumerFields, present, expected, markIn(present.config, effective)),
     differing:

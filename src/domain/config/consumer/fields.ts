@@ -138,6 +138,12 @@ export function nameOfConsumer({ name: own, durableName }: Pick<ConsumerConfig, 
 }
 
 /** Push: the server sends to a subject. Pull: clients request messages. */
+/** A consumer without a filter matches everything. */
+export function filtersOf({ filterSubject: one, filterSubjects: several }: ConsumerConfig): readonly string[] {
+  const filters = one === '' ? several : [one, ...several];
+  return filters.length === 0 ? ['>'] : filters;
+}
+
 export function isPush({ deliverSubject }: Pick<ConsumerConfig, 'deliverSubject'>): boolean {
   return deliverSubject !== '';
 }

@@ -4,7 +4,7 @@ import { minute, second } from '../schema/duration';
 import { hasFix } from '../schema/release';
 import { overlapBetween } from '../../base/subjects';
 import type { ConsumerContext } from './context';
-import { isPush, nameOfConsumer, type ConsumerConfig } from './fields';
+import { filtersOf, isPush, nameOfConsumer, type ConsumerConfig } from './fields';
 import type { ConsumerProblemCollector } from './rules';
 
 /**
@@ -88,11 +88,11 @@ export function checkWorkQueue(
   const isEnforced = edited === null || hasFix(context.version, [14, 11], [15, 4]);
   for (const { name, config: other } of context.consumers) {
     if (name === nameOfConsumer(config) || other.direct || other.sourcing) continue;
-    if (own.length === 0 && isEnforced) {
+    if (config.filterSubject === '' && config.filterSubjects.length === 0 && isEnforced) {
       problems.add('workQueueSecondUnfiltered', 'filterSubject', { consumer: name });
       return;
     }
-    const overlap = overlapBetween(orAll(own), orAll(filtersOf(other)));
+    const overlap = overlapBetween(own, filtersOf(other));
     if (overlap === null) continue;
     const parameters = { subject: overlap.own, consumer: name, other: overlap.other };
     const rule = isEnforced ? 'workQueueFilterTaken' : 'workQueueFilterShared';
@@ -108,10 +108,3 @@ function checkNewOfQueue(config: ConsumerConfig, problems: ConsumerProblemCollec
   problems.when(!acknowledged && !hasOwnError, 'workQueueNeedsExplicit', 'ackPolicy');
   problems.when(config.deliverPolicy !== 'all', 'workQueueNeedsAll', 'deliverPolicy');
 }
-
-function filtersOf({ filterSubject: one, filterSubjects: several }: ConsumerConfig): readonly string[] {
-  return one === '' ? several : [one, ...several];
-}
-
-/** A consumer without a filter matches everything. */
-const orAll = (filters: readonly string[]) => (filters.length === 0 ? ['>'] : filters);

@@ -1,5 +1,4 @@
 import { isRecord } from '../../../lib/is-record';
-import type { Count } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import type { ServerName } from '../../base/ids';
 import { canonicalTime } from './canonical-time';
@@ -56,8 +55,6 @@ export interface ConfigComparison {
   readonly seals: boolean;
   /** Replicas are added or removed, because their count or placement changes. */
   readonly moves: boolean;
-  /** Messages that a tighter limit deletes; `null`: an unknown number. */
-  readonly messages: Count | null;
   /** Servers that could take a replica. */
   readonly candidates: readonly ServerName[];
 }
@@ -82,7 +79,6 @@ export const emptyComparison: ConfigComparison = {
   candidates: [],
   seals: false,
   moves: false,
-  messages: 0,
 };
 
 /** Parses the requested configuration, and lists problems if it is invalid. */

@@ -2,14 +2,12 @@ import { describe, expect, it } from 'vitest';
 import { aServer } from '../../../testing/asset-config/cluster';
 import { limitsOf } from '../../../testing/server-limits';
 import { domainName, streamName } from '../../base/ids';
-import { serverMs } from '../../base/time';
 import { parseVersion } from '../../base/version';
 import { placementContext } from '../../cluster/placement/constraints';
 import type { ServerLimits } from '../../replies/jsz';
 import { jsonText } from '../schema/json-text';
 import { compareStreamConfig, type CurrentStream, type StreamEnvironment } from './compare-stream';
 import { streamConfig } from './fields';
-import type { StoredData } from './stored-data';
 
 const world: StreamEnvironment = {
   version: parseVersion('2.15.1'),
@@ -19,17 +17,9 @@ const world: StreamEnvironment = {
 };
 const asked = (more: object = {}) => JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, ...more });
 /** The requested configuration as a server reports it, with defaults filled in. */
-const reported = (more: object = {}, stored: Partial<StoredData> = {}): CurrentStream => ({
+const reported = (more: object = {}): CurrentStream => ({
   config: { ...(JSON.parse(asked()) as object), duplicate_window: 120_000_000_000, ...more },
   created: '2026-01-02T03:04:05.123456789Z',
-  stored: {
-    messages: 100,
-    bytes: 5_000,
-    firstTime: serverMs(0),
-    lastTime: serverMs(50_000),
-    at: serverMs(60_000),
-    ...stored,
-  },
 });
 
 describe('a requested stream', () => {
@@ -68,7 +58,6 @@ describe('a requested change', () => {
       changes: [],
       differing: [],
       moves: false,
-      messages: 0,
     });
     const since = (at: string) => ({ subjects: [], mirror: { name: 'O', opt_start_time: at } });
     const mirror = compareStreamConfig(
@@ -87,7 +76,7 @@ describe('a requested change', () => {
     );
     expect(held.changes).toEqual([
       { field: 'description', before: '"old"', after: null, isFinal: false },
-      { field: 'max_msgs', before: null, after: '50', isFinal: true },
+      { field: 'max_msgs', before: null, after: '50', isFinal: false },
       { field: 'deny_delete', before: null, after: 'true', isFinal: true },
     ]);
     expect(held.differing).toEqual(['description', 'max_msgs', 'deny_delete']);
@@ -154,38 +143,6 @@ describe('a requested change', () => {
     const held = compareStreamConfig(asked({ metadata }), reported({ metadata }), world);
     expect(held.body).not.toContain('_nats');
     expect(held.changes).toEqual([]);
-  });
-
-  it('counts the messages that a tighter limit deletes', () => {
-    const lost = (more: object, stored: Partial<StoredData> = {}) =>
-      compareStreamConfig(asked(more), reported({}, stored), world).messages;
-    expect(lost({ max_msgs: 30 })).toBe(70);
-    expect(lost({ max_msgs: 300 })).toBe(0);
-    expect(lost({ max_bytes: 6_000 })).toBe(0);
-    expect(lost({ max_bytes: 4_000 })).toBeNull();
-    expect(lost({ max_msgs_per_subject: 100 })).toBe(0);
-    expect(lost({ max_msgs_per_subject: 99 })).toBeNull();
-    expect(lost({ max_msgs: 30, max_bytes: 6_000 })).toBe(70);
-  });
-
-  it.each<[string, number | null, number, Partial<StoredData>]>([
-    ['none where the oldest is young enough', 0, 60, {}],
-    ['all where the newest is too old', 100, 9, {}],
-    ['those that were counted', 40, 30, { older: 40 }],
-    ['some, if they were not counted', null, 30, {}],
-    ['some, if the server reports no time', null, 60, { at: null }],
-    ['none of an empty stream', 0, 1, { messages: 0, bytes: 0, firstTime: null, lastTime: null }],
-  ])('an age limit deletes %s', (_, messages, seconds, stored) => {
-    const held = compareStreamConfig(asked({ max_age: seconds * 1e9 }), reported({}, stored), world);
-    expect(held.messages).toBe(messages);
-    expect(held.changes[0]).toMatchObject({ field: 'max_age', isFinal: messages !== 0 });
-  });
-
-  it('deletes nothing from an empty stream', () => {
-    const change = { retention: 'interest', max_msgs: 1, max_bytes: 1, max_msgs_per_subject: 1, max_age: 1e9 };
-    const held = compareStreamConfig(asked(change), reported({}, { messages: 0, bytes: 0 }), world);
-    expect(held.messages).toBe(0);
-    expect(held.changes.filter(({ isFinal }) => isFinal)).toEqual([]);
   });
 
   it('reports when it seals the stream or moves replicas', () => {

@@ -1,4 +1,3 @@
-import { max, type Count } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import type { ServerName } from '../../base/ids';
 import type { Version } from '../../base/version';
@@ -15,12 +14,11 @@ import {
 import { jsonText } from '../schema/json-text';
 import type { ParsedConfig } from '../schema/read';
 import { exceeds, serverLimits, type ExistingStream, type PlacementScope, type StreamContext } from './context';
-import { streamChanges, type StreamChange } from './diff';
+import { streamChanges, type StreamChange, type StreamEdit } from './diff';
 import { effectiveIn } from './effective';
 import { streamFields, type StreamConfig } from './fields';
 import { natsStreamAdd, natsStreamEdit } from './nats-command';
 import { previewPlacement } from './placement-preview';
-import { messagesDeletedBy, type StoredData } from './stored-data';
 import { validateStream } from './validate';
 import { readStreamConfig, streamRequest } from './wire';
 
@@ -29,7 +27,6 @@ export interface CurrentStream {
   /** The raw configuration, with exact integers. */
   readonly config: unknown;
   readonly created: string;
-  readonly stored: StoredData;
 }
 
 /** What is known about the stream's account and cluster. */
@@ -49,7 +46,7 @@ export function compareStreamConfig(
   text: string,
   present: CurrentStream | null,
   environment: StreamEnvironment,
-): ConfigComparison {
+): ConfigComparison & { readonly edit?: StreamEdit } {
   const { reading, problems } = readRequestedConfig(text, readStreamConfig);
   const current = present === null ? null : readStreamConfig(present.config);
   const reported = {
@@ -63,7 +60,7 @@ export function compareStreamConfig(
   const { unknown } = readStreamConfig(request);
   const context = contextOf(current, environment);
   const effective = effectiveIn(context, config);
-  const marks = current === null ? [] : streamChanges(current.config, effective, environment.version, present?.stored);
+  const marks = current === null ? [] : streamChanges(current.config, effective, environment.version);
   return {
     ...reported,
     name: config.name,
@@ -77,7 +74,8 @@ export function compareStreamConfig(
       ...misreadProblems(current?.misread ?? []),
       ...blockingProblems(streamFields, validateStream(config, context)),
     ],
-    ...(current === null ? noChange : changed(current, { config: effective, unknown }, marks, present)),
+    ...(current === null ? noChange : changed(current, { config: effective, unknown }, marks)),
+    ...(current && { edit: { before: current.config, after: effective, version: environment.version } }),
     differing:
       current === null
         ? []
@@ -94,7 +92,7 @@ export function compareStreamConfig(
   };
 }
 
-const noChange = { changes: [], seals: false, moves: false, messages: 0 } as const;
+const noChange = { changes: [], seals: false, moves: false } as const;
 
 function contextOf(current: ParsedConfig<StreamConfig> | null, environment: StreamEnvironment): StreamContext {
   const { version, streams, room, isRoomPartial, members: peers } = environment;
@@ -120,8 +118,7 @@ function changed(
   current: ParsedConfig<StreamConfig>,
   after: Pick<ParsedConfig<StreamConfig>, 'config' | 'unknown'>,
   marks: readonly StreamChange[],
-  present: CurrentStream | null,
-): Pick<ConfigComparison, 'changes' | 'seals' | 'moves' | 'messages'> {
+): Pick<ConfigComparison, 'changes' | 'seals' | 'moves'> {
   const { config: before } = current;
   const free = { kind: 'free' } as const;
   return {
@@ -133,20 +130,5 @@ function changed(
     ),
     seals: after.config.sealed && !before.sealed,
     moves: after.config.replicas !== before.replicas || !deepEqual(after.config.placement, before.placement),
-    messages: present === null ? null : deleted(marks, after.config, present.stored),
   };
-}
-
-/**
- * Messages that tighter limits delete immediately. Each limit removes the oldest, so the total is the largest count.
- */
-function deleted(marks: readonly StreamChange[], after: StreamConfig, stored: StoredData): Count | null {
-  let highest: Count = 0;
-  for (const { field, mark } of marks) {
-    if (mark.kind !== 'cannotUndo' || mark.why !== 'deletesMessages') continue;
-    const lost = messagesDeletedBy(field, after, stored);
-    if (lost === null) return null;
-    highest = max(highest, lost);
-  }
-  return highest;
 }

@@ -29,18 +29,20 @@ describe('a stream diff', () => {
     ['denyDelete cannotChange onlyOn', { denyDelete: true }, {}],
     ['sealed cannotUndo staysOn', {}, { sealed: true }],
     ['retention cannotChange notWorkQueue', {}, { retention: 'workqueue' }],
-    ['retention cannotUndo deletesMessages', {}, { retention: 'interest' }],
     ['retention free', { retention: 'interest' }, {}],
     ['mirror cannotUndo endsMirror', { mirror: source({ name: 'M' }) }, {}],
     ['mirror cannotChange onlyRemoved', { mirror: source({ name: 'M' }) }, { mirror: source({ name: 'N' }) }],
     ['firstSeq cannotChange noEffect', {}, { firstSeq: 5 }],
-    ['maxMsgs cannotUndo deletesMessages', { maxMsgs: 10 }, { maxMsgs: 5 }],
     ['maxMsgs free', { maxMsgs: 10 }, { maxMsgs: 'unlimited' }],
-    ['maxAge cannotUndo deletesMessages', {}, { maxAge: hour }],
     ['maxAge free', { maxAge: hour }, { maxAge: 0 }],
     ['description free', {}, { description: 'new' }],
   ])('%s', (expected, before, after) => {
     expect(marks(before, after)).toEqual([expected]);
+  });
+
+  it('marks the fields that remove messages', () => {
+    const changes = streamChanges(streamConfig({}), streamConfig({ maxAge: hour, maxMsgs: 5 }), null, ['maxMsgs']);
+    expect(changes.map(({ mark }) => mark)).toEqual([{ kind: 'free' }, { kind: 'cannotUndo', why: 'deletesMessages' }]);
   });
 
   it('depends on the version', () => {

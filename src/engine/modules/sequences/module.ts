@@ -21,7 +21,7 @@ export class SequencesModule implements EngineModule {
 
   readonly operations: Partial<OpHandlers> = {
     startBulk: ({ action, streams, resumes }, { page }) => {
-      const steps = streams.map(({ stream, basis }) => ({ command: bulkCommand(action, stream), basis }));
+      const steps = streams.map(({ stream, ...confirmed }) => ({ command: bulkCommand(action, stream), ...confirmed }));
       const [account = null, other] = new Set(streams.map(({ stream }) => streamPlace(stream).account));
       return this.#start({ task: action, account: other === undefined ? account : null }, steps, page, resumes);
     },

@@ -1,5 +1,6 @@
 import type { Command } from '../../../domain/actions/commands/command';
 import type { StreamKey } from '../../../domain/base/ids';
+import { removingFields } from '../../../domain/config/removal/removal';
 import { defaults } from '../../../domain/config/schema/config';
 import { changesBetween } from '../../../domain/config/schema/diff';
 import { jsonText } from '../../../domain/config/schema/json-text';
@@ -55,10 +56,11 @@ export function StreamReview({
   const texts = streamFormTexts(t);
   const { edited, version } = known.context;
   const effective = (one: StreamConfig) => effectiveIn(known.context, one);
+  const edit = edited && { before: effective(edited.config), after: effective(config), version };
   const differences =
-    edited === null
+    edit === null
       ? changesBetween(streamFields, defaults(streamFields), config, () => ({ kind: 'free' }))
-      : streamChanges(effective(edited.config), effective(config), version, edited.stored);
+      : streamChanges(edit.before, edit.after, version, removingFields(edit, edited?.stored ?? null));
   const command = commandOf(jsonText(streamRequest(config, unknown)));
   const exports = withCaveats(t, texts, {
     cli: edited === null ? natsStreamAdd(config) : { text: natsStreamEdit(config), byFile: [] },

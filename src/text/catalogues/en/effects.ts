@@ -117,15 +117,11 @@ export default {
   moreChanges_other: '{{count}} more settings change.',
   final: 'Cannot be undone: {{fields}}.',
   sealed: 'Sealing is permanent: no messages can be added to the stream or removed from it afterwards.',
-  deletesCounted_one: 'The lower limit immediately deletes {{count}} message.',
-  deletesCounted_other: 'The lower limit immediately deletes {{count}} messages.',
-  deletesSome: 'The lower limit immediately deletes an unknown number of messages.',
   moves: 'This change adds or removes replicas. The stream stays available.',
   purge_one: 'Deletes {{count}} message out of {{of}} in the stream.',
   purge_other: 'Deletes {{count}} messages out of {{of}} in the stream.',
   purgeAtMost_one: 'Deletes at most {{count}} message out of {{of}} in the stream.',
   purgeAtMost_other: 'Deletes at most {{count}} messages out of {{of}} in the stream.',
-  purgeUncounted: 'Deletes an unknown number of messages out of {{of}} in the stream.',
   ackAll: {
     title: 'Other messages may never be redelivered',
     body_one:
@@ -143,9 +139,8 @@ export default {
   messageKeep: 'The message data remains on disk until the space is reused.',
   consumerCreate: 'Creates a consumer on this stream.',
   consumerUpdate: 'Delivery and acknowledgement state is preserved.',
-  consumerDelete: 'Deletes the consumer and its delivery and acknowledgement state. The messages stay in the stream.',
-  consumerDeleteInterest:
-    'Deletes the consumer and its delivery and acknowledgement state. The stream uses Interest retention, so messages that no other consumer is interested in are deleted too.',
+  consumerDelete: 'Deletes the consumer and its delivery and acknowledgement state.',
+  messagesStay: 'The messages stay in the stream.',
   consumerDeleteCounts:
     'Outstanding acks: {{ackPending}}. Unprocessed messages: {{pending}}. Waiting pulls: {{waiting}}.',
   consumerBound: 'A client is currently bound to this consumer.',

@@ -36,7 +36,6 @@ export default {
   purge_one: 'Permanently deletes up to {{count}} message from stream {{target}}.',
   purge_other: 'Permanently deletes up to {{count}} messages from stream {{target}}.',
   seal: 'Permanently seals stream {{target}}, so that no messages can be added or removed.',
-  lossyUpdate: 'Lowers a limit of stream {{target}}, which permanently deletes messages.',
   leaders_one: 'Makes {{count}} leader step down, which briefly delays its clients.',
   leaders_other: 'Makes {{count}} leaders step down one after another, which briefly delays their clients.',
   publish_one: 'Publishes {{count}} message on subject {{subject}} to stream {{target}}.',

@@ -147,7 +147,7 @@ export default {
   mark: {
     cannotChange: 'cannot be changed',
     staysOn: 'cannot be disabled later',
-    deletesMessages: 'deletes messages immediately',
+    deletesMessages: 'can delete stored messages',
     endsMirror: 'stops mirroring permanently',
   },
   start: {

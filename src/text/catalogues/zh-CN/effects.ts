@@ -87,12 +87,9 @@ export default {
   moreChanges_other: '另有 {{count}} 项设置将更改。',
   final: '无法撤销：{{fields}}。',
   sealed: '封存是永久性的：此后无法向流中添加消息，也无法从中删除消息。',
-  deletesCounted_other: '更严格的限制将立即删除 {{count}} 条消息。',
-  deletesSome: '更严格的限制将立即删除消息，数量未知。',
   moves: '此更改会增加或移除副本。期间流保持可用。',
   purge_other: '删除 {{count}} 条消息（流中共 {{of}} 条）。',
   purgeAtMost_other: '最多删除 {{count}} 条消息（流中共 {{of}} 条）。',
-  purgeUncounted: '删除的消息数量未知（流中共 {{of}} 条）。',
   ackAll: {
     title: '其他消息可能不再被重新投递',
     body_other:
@@ -105,9 +102,8 @@ export default {
   messageKeep: '消息数据会留在磁盘上，直到该空间被重新使用。',
   consumerCreate: '在此流上创建一个消费者。',
   consumerUpdate: '投递和确认状态保持不变。',
-  consumerDelete: '删除消费者及其投递和确认状态。消息仍保留在流中。',
-  consumerDeleteInterest:
-    '删除消费者及其投递和确认状态。此流的保留策略为“兴趣”，因此没有其他消费者关注的消息也会被删除。',
+  consumerDelete: '删除消费者及其投递和确认状态。',
+  messagesStay: '消息仍保留在流中。',
   consumerDeleteCounts: '待确认：{{ackPending}}。未处理：{{pending}}。等待中的拉取：{{waiting}}。',
   consumerBound: '当前有客户端绑定到此消费者。',
   consumerRecreated: '如果客户端会自动创建缺失的消费者，它将重新创建此消费者并从头开始消费。',

@@ -139,7 +139,7 @@ export default {
   mark: {
     cannotChange: '无法更改',
     staysOn: '之后无法关闭',
-    deletesMessages: '将立即删除消息',
+    deletesMessages: '可能删除已存储的消息',
     endsMirror: '将永久停止镜像',
   },
   start: {

@@ -1,0 +1,32 @@
+import { expect, it } from 'vitest';
+import type { Command } from '../domain/actions/commands/command';
+import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
+import { ok } from '../lib/result';
+import { commandSession } from '../testing/command-session';
+import { createCommands } from './create-commands';
+
+const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
+const limitTo = (messages: number): Command => ({
+  kind: 'streamUpdate',
+  stream,
+  config: JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, max_msgs: messages }),
+});
+const notSent = ok({ kind: 'aborted', reason: 'removesMessages' });
+
+it('a change is not sent if it has come to remove messages since it was confirmed', async () => {
+  const session = await commandSession(createCommands);
+  session.stream.firstSeq = 61;
+  const plan = await session.plan(limitTo(50));
+  expect([plan.permit, plan.removes]).toEqual([{ kind: 'allowed' }, undefined]);
+  session.stream.firstSeq = 1;
+  expect([await session.run(plan), session.changes]).toEqual([notSent, []]);
+});
+
+it('a change that removes messages is sent only if its confirmed plan says so', async () => {
+  const session = await commandSession(createCommands);
+  const { removes, ...silent } = await session.plan(limitTo(30));
+  expect(removes).toEqual({ atLeast: 70, atMost: 70 });
+  expect([await session.run(silent), session.changes]).toEqual([notSent, []]);
+  await session.run(await session.plan(limitTo(30)));
+  expect(session.changes).toEqual(['APP.$JS.API.STREAM.UPDATE.S']);
+});

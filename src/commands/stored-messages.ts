@@ -1,0 +1,75 @@
+import type { Command } from '../domain/actions/commands/command';
+import type { PreflightResult } from '../domain/actions/commands/preflight';
+import { contentChangeOf } from '../domain/actions/rules/removal';
+import { add, type Count } from '../domain/base/count';
+import { streamPlace, type StreamAddress } from '../domain/base/ids';
+import { ageCutoffs } from '../domain/config/removal/limits';
+import { removalOf, removingFields, type ContentChange } from '../domain/config/removal/removal';
+import { gapCount, type StoredMessages } from '../domain/config/removal/stored-messages';
+import { consumerStatesReply } from '../wire/ops/consumer-info';
+import { storedMessagesReply } from '../wire/ops/stored-messages';
+import { isRefusal, requestApi, requestStreamInfo } from './account/api-request';
+import { requestMessageHead } from './asset-preflight';
+import type { PipelineDeps } from './deps';
+
+/** An open dialog plans again every few seconds, so longer lists of subjects or deleted sequences are not requested. */
+const longestList = 2000;
+
+/**
+ * Reads what is needed to count the messages that a change removes: nothing if it cannot remove any, and details only
+ * if the stream's totals leave the number open. `null`: nothing was read.
+ */
+export async function readStored(
+  deps: PipelineDeps,
+  command: Command,
+  preflight: PreflightResult,
+): Promise<StoredMessages | null> {
+  const model = deps.model();
+  const edited = model && contentChangeOf(model, command, preflight);
+  if (edited === null || removalOf(edited.change, null) === undefined) return null;
+  const { stream, change } = edited;
+  const place = streamPlace(stream);
+  const totals = await requestStreamInfo(deps, place, storedMessagesReply);
+  if (!totals.ok) return null;
+  const rough = removalOf(change, totals.value);
+  return rough === undefined || rough.atLeast === rough.atMost
+    ? totals.value
+    : withDetails(deps, place, change, totals.value);
+}
+
+async function withDetails(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  change: ContentChange,
+  totals: StoredMessages,
+): Promise<StoredMessages> {
+  const fields = change.kind === 'streamUpdate' ? removingFields(change, totals) : [];
+  const needsConsumers = change.kind === 'streamUpdate' ? fields.includes('retention') : totals.consumerCount > 1;
+  const needsSubjects = change.kind !== 'streamUpdate' || fields.includes('maxMsgsPerSubject');
+  // The consumers come first: a message that arrives in between then counts as kept by none of them.
+  const listed = needsConsumers
+    ? await requestApi(deps, place, ['CONSUMER', 'LIST', place.name], '{"offset":0}', consumerStatesReply)
+    : null;
+  const lists = {
+    ...(gapCount(totals) <= longestList && { deleted_details: true }),
+    ...(needsSubjects && totals.subjectCount <= longestList && { subjects_filter: '>' }),
+  };
+  const detailed = await requestStreamInfo(deps, place, storedMessagesReply, JSON.stringify(lists));
+  if (!detailed.ok) return totals;
+  const stored = detailed.value;
+  const times = change.kind === 'streamUpdate' && fields.includes('maxAge') ? ageCutoffs(change.after, stored) : [];
+  const found = await Promise.all(times.map((time) => sequenceAt(deps, place, stored, time)));
+  return { ...stored, ...(listed?.ok === true && { consumers: listed.value }), sequenceAt: new Map(found.flat()) };
+}
+
+/** Servers before 2.11 reject the request. */
+async function sequenceAt(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  { lastSeq }: StoredMessages,
+  time: number,
+): Promise<readonly (readonly [number, Count])[]> {
+  const first = await requestMessageHead(deps, place, JSON.stringify({ start_time: new Date(time).toISOString() }));
+  if (first.ok) return [[time, first.value.sequence]];
+  return isRefusal(first.error, 'messageNotFound') ? [[time, add(lastSeq, 1)]] : [];
+}

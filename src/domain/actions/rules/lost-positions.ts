@@ -1,0 +1,61 @@
+import type { ConsumerKey, ServerName, StreamKey } from '../../base/ids';
+import type { Version } from '../../base/version';
+import type { ClusterModel, ConsumerModel } from '../../cluster/model/cluster-model';
+import { consumersOf, consumersWhere } from '../../cluster/model/stream-consumers';
+import { expiresSooner } from '../../config/removal/consumers';
+import { allServersSupport, type PermitContext } from '../commands/action';
+import type { Plan } from '../commands/command';
+import { isOn } from './server-loss';
+
+/**
+ * From this version on, a durable consumer's state is replicated to its new server. Older ones copy only its delivered
+ * sequence and ack floor, so its outstanding acks are never redelivered.
+ */
+const consumersMigrateSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
+
+/** Names the consumers whose position a change can lose, other than those that it deletes or resets on purpose. */
+export function withLostPositions(plan: Plan, model: ClusterModel, context: PermitContext): Plan {
+  const losesPositions = lostPositions(plan, model, context);
+  return losesPositions.length === 0 ? plan : { ...plan, losesPositions };
+}
+
+function lostPositions(plan: Plan, model: ClusterModel, { preflight }: PermitContext): readonly ConsumerKey[] {
+  const { command, effect, basis } = plan;
+  if (command.kind === 'consumerUpdate') {
+    const edit = preflight?.kind === 'consumerAgainst' ? preflight.edit : undefined;
+    return edit?.before && expiresSooner(edit.before, edit.after) ? [command.consumer] : [];
+  }
+  if (command.kind === 'serverRemove') {
+    const { target } = command;
+    const peer = target.kind === 'server' ? { server: target.name, peer: null } : { server: null, peer: target.id };
+    const isOnlyThere = ({ replicas }: ConsumerModel) =>
+      replicas.length > 0 && replicas.every((one) => isOn(one, peer));
+    return keysOf(consumersWhere(isOnlyThere)(model));
+  }
+  if (command.kind === 'streamPeerRemove') return keysOf(confinedTo(model, command.stream, [command.server], 1));
+  if (!('stream' in command)) return [];
+  const comparison = preflight?.kind === 'streamAgainst' ? preflight.comparison : null;
+  const size = effect.kind === 'replicasChange' ? effect.to : comparison?.moves === true ? comparison.replicas : null;
+  if (size === null || size > basis.members.length) return [];
+  // The servers choose which replicas go. They keep the leader's, unless the whole stream is placed anew.
+  const isPlacedAnew = size === basis.members.length && comparison !== null;
+  const leaving = basis.members.filter((server) => isPlacedAnew || server !== basis.leader);
+  const most = isPlacedAnew ? 1 : basis.members.length - size;
+  const migrate = allServersSupport(model, consumersMigrateSince);
+  const moved = confinedTo(model, command.stream, leaving, most);
+  return keysOf(moved.filter(({ config }) => !migrate || config?.durable !== true));
+}
+
+/** The stream's consumers that have at most `most` replicas, all of them on these servers. */
+function confinedTo(model: ClusterModel, stream: StreamKey, servers: readonly ServerName[], most: number) {
+  return consumersOf(model, stream).filter(
+    ({ replicas }) =>
+      replicas.length > 0 &&
+      replicas.length <= most &&
+      replicas.every(({ server }) => server !== null && servers.includes(server)),
+  );
+}
+
+function keysOf(consumers: readonly ConsumerModel[]): readonly ConsumerKey[] {
+  return consumers.map(({ key }) => key);
+}

@@ -1,0 +1,62 @@
+import { add, compare, max, min, subtract, type Count } from '../../base/count';
+import type { Removal } from '../../base/removal';
+import type { ConsumerConfig } from '../consumer/fields';
+import type { ConsumerFacts } from '../consumer/info';
+import type { StoredData } from '../stream/stored-data';
+
+/** A consumer's settings and position, as its leader reports them. */
+export interface ConsumerState {
+  readonly config: ConsumerConfig;
+  readonly facts: Pick<ConsumerFacts, 'delivered' | 'ackFloor' | 'ackPending' | 'pending' | 'redelivered'>;
+}
+
+/** What is known about a stream's messages. Each optional part takes a request of its own, and narrows the bounds. */
+export interface StoredMessages extends StoredData {
+  /** The sequences between the first and the last that have no message. */
+  readonly gaps?: readonly Count[];
+  readonly bySubject?: ReadonlyMap<string, Count>;
+  /** May be fewer than `consumerCount`. */
+  readonly consumers?: readonly ConsumerState[];
+  /** For each time that was asked about, the first sequence stored at or after it. */
+  readonly sequenceAt?: ReadonlyMap<number, Count>;
+}
+
+export type SequenceRange = Pick<StoredMessages, 'messages' | 'firstSeq' | 'lastSeq' | 'gaps'>;
+
+/** A number of messages. Unlike a {@link Removal}, it can be none. */
+export interface Bounds {
+  readonly atLeast: Count;
+  readonly atMost: Count;
+}
+
+export const exactly = (messages: Count): Bounds => ({ atLeast: messages, atMost: messages });
+export const upTo = (messages: Count): Bounds => between(0, messages);
+export const none = exactly(0);
+
+/** Counters that were read at different times can contradict each other. The upper bound is the one to trust. */
+export function between(atLeast: Count, atMost: Count): Bounds {
+  const upper = max(atMost, 0);
+  return { atLeast: min(max(atLeast, 0), upper), atMost: upper };
+}
+
+export function asRemoval(bounds: Bounds): Removal | undefined {
+  return bounds.atMost === 0 ? undefined : bounds;
+}
+
+export function sum(counts: Iterable<Count>): Count {
+  return [...counts].reduce<Count>((total, one) => add(total, one), 0);
+}
+
+export function gapCount({ messages, firstSeq, lastSeq }: SequenceRange): Count {
+  return messages === 0 ? 0 : subtract(add(subtract(lastSeq, firstSeq), 1), messages);
+}
+
+/** The stored messages before a sequence. */
+export function storedBefore(stored: SequenceRange, sequence: Count): Bounds {
+  const { messages, firstSeq, lastSeq, gaps } = stored;
+  if (messages === 0 || compare(sequence, firstSeq) <= 0) return none;
+  if (compare(sequence, lastSeq) > 0) return exactly(messages);
+  const span = subtract(sequence, firstSeq);
+  if (gaps !== undefined) return exactly(subtract(span, gaps.filter((gap) => gap < sequence).length));
+  return between(max(subtract(span, gapCount(stored)), 1), min(span, messages));
+}

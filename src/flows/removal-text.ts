@@ -1,0 +1,33 @@
+import type { Plan } from '../domain/actions/commands/command';
+import { consumerPlace } from '../domain/base/ids';
+import type { Removal } from '../domain/base/removal';
+import { formatCount } from '../text/format';
+import { nameList } from '../text/name-list';
+import type { Translate } from '../ui/translate';
+
+const maxNamesShown = 12;
+
+/** How many messages a change deletes. */
+export function describeRemoval(t: Translate, { atLeast, atMost }: Removal): string {
+  if (atMost === null) return t('removal:uncounted');
+  if (atLeast === atMost) return t('removal:exactly', { count: atMost });
+  if (atLeast === 0) return t('removal:atMost', { count: atMost });
+  return t('removal:between', { atLeast: formatCount(atLeast), atMost: formatCount(atMost) });
+}
+
+/** What a change of settings or of a consumer deletes, and why. Purges and deletions have sentences of their own. */
+export function describeSideEffect(t: Translate, { command, removes }: Plan): readonly string[] {
+  const { kind } = command;
+  return removes !== undefined && hasSideEffect(kind) ? [describeRemoval(t, removes), t(`removal:why.${kind}`)] : [];
+}
+
+const withSideEffect = ['streamUpdate', 'consumerCreate', 'consumerUpdate', 'consumerDelete', 'consumerReset'] as const;
+const hasSideEffect = (kind: string): kind is (typeof withSideEffect)[number] =>
+  withSideEffect.some((one) => one === kind);
+
+export function describeLostPositions(t: Translate, { command, losesPositions }: Plan): readonly string[] {
+  if (losesPositions === undefined) return [];
+  if (command.kind === 'consumerUpdate') return [t('removal:expires')];
+  const names = losesPositions.map((key) => consumerPlace(key).name);
+  return [t('removal:positions', { count: names.length, consumers: nameList(t, names, maxNamesShown) })];
+}

@@ -1,0 +1,25 @@
+/** What a change removes. */
+export default {
+  exactly_one: 'Permanently deletes {{count}} message.',
+  exactly_other: 'Permanently deletes {{count}} messages.',
+  atMost_one: 'Can permanently delete {{count}} message.',
+  atMost_other: 'Can permanently delete up to {{count}} messages.',
+  between: 'Permanently deletes between {{atLeast}} and {{atMost}} messages.',
+  uncounted: 'Can permanently delete an unknown number of messages.',
+  why: {
+    streamUpdate: 'The new settings also apply to the messages that are already stored.',
+    consumerCreate:
+      'The stream uses Interest retention and has no consumer yet. From now on, it keeps only the messages that this consumer needs.',
+    consumerUpdate:
+      'The stream keeps a message only until its consumers are done with it. With the new settings, this consumer can give up messages that it has not acknowledged.',
+    consumerDelete: 'The stream uses Interest retention, so it does not keep messages that no other consumer needs.',
+    consumerReset:
+      'The stream does not keep acknowledged messages. The reset acknowledges all those before the new position, including any that reached the maximum number of deliveries.',
+  },
+  needsRight: 'This change deletes messages, so it needs the right to purge.',
+  positions_one:
+    'Consumer {{consumers}} can lose its position, because its only replicas are on servers that may leave. It can then skip messages or deliver them again.',
+  positions_other:
+    'Consumers {{consumers}} can lose their positions, because their only replicas are on servers that may leave. They can then skip messages or deliver them again.',
+  expires: 'Once the consumer has been inactive for its inactive threshold, the server deletes it with its position.',
+} as const;

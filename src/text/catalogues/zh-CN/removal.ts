@@ -1,0 +1,17 @@
+export default {
+  exactly_other: '永久删除 {{count}} 条消息。',
+  atMost_other: '可能永久删除最多 {{count}} 条消息。',
+  between: '永久删除 {{atLeast}} 至 {{atMost}} 条消息。',
+  uncounted: '可能永久删除消息，数量未知。',
+  why: {
+    streamUpdate: '新设置同样适用于已存储的消息。',
+    consumerCreate: '此流的保留策略为“兴趣”，且尚无消费者。此后它只保留此消费者需要的消息。',
+    consumerUpdate: '此流只把消息保留到消费者处理完为止。采用新设置后，此消费者可能放弃尚未确认的消息。',
+    consumerDelete: '此流的保留策略为“兴趣”，因此不会保留其他消费者都不需要的消息。',
+    consumerReset: '此流不保留已确认的消息。重置会确认新位置之前的所有消息，包括已达到最大投递次数的消息。',
+  },
+  needsRight: '此更改会删除消息，因此需要清除消息的权限。',
+  positions_other:
+    '消费者 {{consumers}} 的副本全部位于可能退出的服务器上，因此可能丢失消费位置，进而跳过或重复投递消息。',
+  expires: '消费者的不活跃时间达到其阈值后，服务器会将其连同消费位置一起删除。',
+} as const;

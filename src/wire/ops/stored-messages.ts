@@ -1,0 +1,18 @@
+import { gapCount, type StoredMessages } from '../../domain/config/removal/stored-messages';
+import { counter, entries, field, fields, list, optional } from '../decode';
+import { apiFamily } from '../family';
+import { storedOf } from '../stored';
+
+/** `STREAM.INFO`, with the deleted sequences and the subjects if it lists all of them. */
+export const storedMessagesReply = apiFamily<StoredMessages>('STREAM.INFO', (reply) => {
+  const stored = storedOf(reply);
+  const state = field(reply, 'state', fields);
+  const gaps = optional(state, 'deleted', list(counter), []);
+  const subjects = entries((subject, value) => [subject, counter(value)] as const);
+  const bySubject = new Map(optional(state, 'subjects', subjects, []));
+  return {
+    ...stored,
+    ...(gaps.length === gapCount(stored) && { gaps }),
+    ...(bySubject.size > 0 && bySubject.size >= stored.subjectCount && { bySubject }),
+  };
+});
