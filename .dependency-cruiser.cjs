@@ -145,7 +145,7 @@ module.exports = {
       severity: 'error',
       from: {
         path: `${root}/`,
-        pathNot: `${root}/(commands/|service/|engine/full\\.ts$)|\\.(test|cli|repairs|findings)\\.`,
+        pathNot: `${root}/(commands/|service/|engine/full\\.ts$)|\\.(test|cli|repairs|findings|plans)\\.`,
       },
       to: { path: `${root}/(commands|wire/ops)/`, pathNot: commandDeps },
     },

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { fullySupported } from './scripts/nats-server/lines.mjs';
 import { size } from './scripts/test/sizes.mjs';
 
 const real = '{src,scripts}/**/*.real.test.{ts,mjs}';
@@ -49,6 +50,11 @@ export default defineConfig({
       { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], ...alone(2, cores + 1) } },
       // `npm run verify workloads`: applications that know what became of their messages.
       { extends: true, test: { name: 'workloads', include: ['src/**/*.workloads.ts'], maxConcurrency: 50 } },
+      // `npm run verify plans`: generated actions, with a process for each release line.
+      ...fullySupported.map((line) => ({
+        extends: true as const,
+        test: { name: `plans-${line}`, include: ['src/**/*.plans.ts'], env: { CONCLAVE_PLAN_LINE: line } },
+      })),
       // `npm run check:repairs`: each repair guide, followed on real servers.
       { extends: true, test: { name: 'repairs', include: ['src/**/*.repairs.ts'] } },
       // `npm run check:streaming`: these need nats-streaming-server, which takes Go to build. They print times.

@@ -75,5 +75,8 @@ export const lines = [
 /** @type {Line} */
 export const newestLine = '2.15';
 
+/** The lines on which Conclave can administer accounts. */
+export const fullySupported = lines.map(({ line }) => line).filter((line) => line !== '2.9');
+
 /** The `nats` CLI release that exports target. */
 export const natsToolVersion = '0.5.1';

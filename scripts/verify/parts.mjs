@@ -144,6 +144,10 @@ export const parts = {
     what: 'Busy consumers show no loss in elections, a freeze and a lost disk',
     ...onServers('workloads', 'busy.workloads'),
   },
+  plans: {
+    what: 'Generated actions under traffic and kills, from 2.10 on: nothing disappears that the plan did not name',
+    ...onServers('plans-*'),
+  },
   quiet: {
     what: 'Half an hour of traffic and hard but healthy workloads with a rolling restart raises no false finding',
     ...onServers('findings', 'quiet.findings'),

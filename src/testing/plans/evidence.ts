@@ -1,0 +1,77 @@
+/** All that the judge knows of a case, as plain data. Times are Unix milliseconds. */
+import type { Outcome, Plan } from '../../domain/actions/commands/command';
+import type { PlanCase, Fate, Settings, Topic } from './case';
+
+export interface SentMessage {
+  /** Its place in the order of publishing, which is also in its body. */
+  readonly id: number;
+  readonly topic: Topic;
+  readonly sentAt: number;
+  /** `null`: not acknowledged, so it may or may not be stored. */
+  readonly seq: number | null;
+}
+
+export interface NotedDelivery {
+  readonly fate: Fate;
+  /** Whether the server confirmed the acknowledgement. */
+  readonly isConfirmed: boolean;
+  /** It happened after the plan was made. */
+  readonly isTraffic: boolean;
+}
+
+/** What the application did. */
+export interface ApplicationLog {
+  readonly published: SentMessage[];
+  /** By consumer, and then by the message's id. */
+  readonly deliveries: ReadonlyMap<string, Map<number, NotedDelivery>>;
+}
+
+export interface ReportedPosition {
+  readonly name: string;
+  readonly delivered: number;
+  readonly ackPending: number;
+}
+
+/** As its own server reports it on the monitoring port. */
+export interface Replica {
+  readonly server: string;
+  readonly messages: number;
+  readonly firstSeq: number;
+  readonly lastSeq: number;
+  readonly consumers: readonly ReportedPosition[];
+}
+
+export interface Reading {
+  /** `null`: the stream does not exist. */
+  readonly config: Settings | null;
+  /** The ids of the messages that a client can read. */
+  readonly ids: readonly number[];
+  readonly replicas: readonly Replica[];
+  /** Why no client could read the stream. */
+  readonly failure?: string;
+}
+
+export interface Kill {
+  readonly servers: readonly string[];
+  readonly at: number;
+  /** When they were started again; `null`: never. */
+  readonly backAt: number | null;
+}
+
+export interface Evidence {
+  readonly case: PlanCase;
+  readonly ledger: ApplicationLog;
+  /** The id of the first message that was published after the plan. */
+  readonly firstOfTraffic: number;
+  /** When the plan was made, and when all had come to rest. */
+  readonly before: Reading;
+  readonly after: Reading;
+  readonly plan: Pick<Plan, 'permit' | 'effect' | 'risk' | 'removes'> & { readonly losesPositions?: readonly string[] };
+  /** `null`: the plan was refused. */
+  readonly outcome: Outcome | null;
+  readonly times: { readonly planned: number; readonly ended: number; readonly read: number };
+  readonly kill: Kill | null;
+}
+
+/** Whether a request may have reached the servers. */
+export const wasSent = ({ outcome }: Pick<Evidence, 'outcome'>) => outcome !== null && outcome.kind !== 'aborted';

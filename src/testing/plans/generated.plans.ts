@@ -1,0 +1,81 @@
+import { randomInt } from 'node:crypto';
+import { setMaxListeners } from 'node:events';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { cacheDirectory } from '../../../scripts/setup/run.mjs';
+import { createCommands } from '../../commands/create-commands';
+import { prove } from '../proofs';
+import type { Evidence } from './evidence';
+import { playRound, type Trial } from './play';
+import { dealRounds, type Round } from './rounds';
+import { counted, describeBreaches, gapsIn, resultOf, tableOf } from './tally';
+
+/** `vitest.config.ts` has a project for each line, so that each has a process of its own. */
+const line = process.env['CONCLAVE_PLAN_LINE'] as Line;
+const seed = Number(process.env['CONCLAVE_PLAN_SEED'] ?? randomInt(2 ** 31));
+const only = process.env['CONCLAVE_PLAN_CASE']?.split(',');
+const count = Number(process.env['CONCLAVE_PLAN_COUNT'] ?? (only ? 1000 : 120));
+
+// The commands of a round run at once, and each listens to the engine's signal.
+setMaxListeners(1000);
+
+function chosen(round: Round): readonly Round[] {
+  const cases = round.cases.filter(({ name }) => only?.includes(name) ?? true);
+  return cases.length === 0 ? [] : [round.isShared ? round : { ...round, cases }];
+}
+
+/** Everything that the judge saw of the cases that it found wrong. */
+function keepEvidence(trials: readonly Trial[]): string {
+  const file = `${cacheDirectory}/reports/plans-${line}.json`;
+  mkdirSync(`${cacheDirectory}/reports`, { recursive: true });
+  writeFileSync(
+    file,
+    JSON.stringify(trials, (_, value: unknown) => (value instanceof Map ? [...value] : value)),
+  );
+  return file;
+}
+
+test(`plans name what they remove on nats-server ${line}`, { timeout: 1_800_000 }, async () => {
+  const title = `${line}, CONCLAVE_PLAN_SEED=${seed}`;
+  console.log(title);
+  const trials: Trial[] = [];
+  const cases: Evidence[] = [];
+  const unplayed: string[] = [];
+  async function playAll(rounds: Round[]) {
+    for (let round = rounds.shift(); round !== undefined; round = rounds.shift()) {
+      const about = `the round from ${round.cases[0]!.name} (fault: ${round.fault})`;
+      const begun = Date.now();
+      const played = await playRound(line, round, createCommands).catch((error: unknown) => {
+        unplayed.push(`${about}: ${error instanceof Error ? error.stack : String(error)}`);
+        return [];
+      });
+      console.log(`${line}: ${about} took ${Math.round((Date.now() - begun) / 1000)} s`);
+      trials.push(...played);
+      cases.push(...played.slice(0, round.isShared ? 1 : undefined).map(({ evidence }) => evidence));
+    }
+  }
+  const dealt = dealRounds(seed, line, count);
+  const [small, large] = [dealt.small.flatMap(chosen), dealt.large.flatMap(chosen)];
+  await Promise.all([playAll(small).then(() => playAll(large)), playAll(large)]);
+
+  for (const one of cases) prove(line, one.case.wish.kind, resultOf(one));
+  const wrong = trials.filter(({ verdict }) => verdict.breaches.length > 0);
+  const report = [
+    title,
+    tableOf(cases),
+    `Other results: ${counted(cases.map(resultOf).filter((result) => !result.startsWith('verified')))}`,
+    `Losses that were named, or that a kill explains: ${counted(trials.flatMap(({ verdict }) => [...new Set(verdict.excuses)]))}`,
+    ...wrong.map(describeBreaches),
+    `${wrong.length} wrong; the evidence is in ${keepEvidence(wrong)}`,
+  ];
+  console.log(report.join('\n'));
+  expect.soft(unplayed, 'rounds that could not be played').toEqual([]);
+  expect
+    .soft(
+      wrong.map(({ evidence }) => evidence.case.name),
+      `wrong plans on ${title}`,
+    )
+    .toEqual([]);
+  if (!only) expect.soft(gapsIn(cases)).toEqual([]);
+});

@@ -1,0 +1,207 @@
+import { describe, expect, it } from 'vitest';
+import type { Outcome } from '../../domain/actions/commands/command';
+import { keysOf, second, streamSettings, type PlanCase, type Fate, type Settings, type Wish } from './case';
+import type { NotedDelivery, Evidence, Kill, ReportedPosition, Replica } from './evidence';
+import { judge } from './judge';
+
+const verified: Outcome = { kind: 'verified', result: { kind: 'done' }, tookMs: 1 };
+const notVerified = (reason: string) => ({ kind: 'notVerified', reason }) as Outcome;
+const move: Wish = { kind: 'streamMove', from: 'n4' };
+const edit = (change: Settings): Wish => ({ kind: 'streamUpdate', setting: 'any', change });
+const crash: Kill = { servers: ['n4'], at: 2000, backAt: 8000 };
+const range = (first: number, last: number) => Array.from({ length: last - first + 1 }, (_, at) => first + at);
+const removes = (atLeast: number, atMost: number | null) => ({ removes: { atLeast, atMost } });
+
+interface Story extends Partial<Pick<Evidence, 'outcome' | 'kill'>> {
+  readonly scene?: Partial<PlanCase>;
+  readonly plan?: Partial<Evidence['plan']>;
+  /** The number of messages that were published after the plan. */
+  readonly traffic?: number;
+  /** The sequences that can be read in the end. */
+  readonly left?: readonly number[];
+  readonly replicas?: readonly Partial<Replica>[];
+  readonly position?: Partial<ReportedPosition> | null;
+  readonly config?: Settings;
+}
+
+/** An R1 stream on n4 with ten messages. Its consumer has exhausted the first, acknowledged none, and holds the second. */
+function evidenceOf(wish: Wish, story: Story, fates: readonly Fate[] = ['exhausted', 'outstanding']): Evidence {
+  const { traffic = 0, left = range(1, 10 + traffic), outcome = verified, kill = null, replicas = [{}] } = story;
+  const scene: PlanCase = {
+    ...{ name: 'S', retention: 'limits', storage: 'file', members: ['n4'], settings: {}, messages: [], bodyBytes: 50 },
+    readers: [{ name: 'C', topic: null, ackPolicy: 'explicit', fates, settings: {} }],
+    ...{ traffic: 'none', headStart: 0, wish },
+    ...story.scene,
+  };
+  const position = { name: 'C', delivered: 2, ackPending: 1 };
+  const replicaOf = (sequences: readonly number[], consumers: readonly ReportedPosition[]): Replica => ({
+    ...{ server: 'n4', messages: sequences.length, consumers },
+    ...{ firstSeq: sequences[0] ?? 0, lastSeq: sequences.at(-1) ?? 0 },
+  });
+  const last = replicaOf(left, story.position === null ? [] : [{ ...position, ...story.position }]);
+  const deliveries = fates.map((fate, id): [number, NotedDelivery] => [
+    id,
+    { fate, isConfirmed: true, isTraffic: false },
+  ]);
+  const changed = outcome?.kind === 'verified' && wish.kind === 'streamUpdate' && wish.change;
+  return {
+    case: scene,
+    ledger: {
+      published: range(1, 10 + traffic).map((seq) => ({ id: seq - 1, seq, topic: 'a', sentAt: seq > 10 ? 1500 : 0 })),
+      deliveries: new Map([['C', new Map(deliveries)]]),
+    },
+    firstOfTraffic: 10,
+    before: { config: {}, ids: range(0, 9), replicas: [replicaOf(range(1, 10), [position])] },
+    after: {
+      config: { ...streamSettings(scene), ...changed, ...story.config },
+      ids: left.map((seq) => seq - 1),
+      replicas: replicas.map((own) => ({ ...last, ...own })),
+    },
+    plan: { permit: { kind: 'allowed' }, effect: { kind: 'changeEnds', status: null }, ...story.plan },
+    times: { planned: 1000, ended: 5000, read: 20_000 },
+    outcome,
+    kill,
+  };
+}
+
+const broken = (...told: Parameters<typeof evidenceOf>) => judge(evidenceOf(...told)).breaches.map(({ rule }) => rule);
+const interest = { retention: 'interest' } as const;
+const elsewhere = [{ server: 'n1' }];
+
+describe('messages', () => {
+  it('accepts a move that keeps everything', () => {
+    expect(judge(evidenceOf(move, { traffic: 5, replicas: elsewhere }))).toEqual({ breaches: [], excuses: [] });
+  });
+
+  it('finds a lost message, whether it was stored at the plan or acknowledged later', () => {
+    expect(broken(move, { left: range(2, 10) })).toEqual(['verifiedAfterLoss']);
+    expect(broken(move, { traffic: 5, left: range(1, 14), outcome: notVerified('timeout') })).toEqual(['unnamedLoss']);
+  });
+
+  it("finds an empty replica with the leader's last sequence", () => {
+    const replicas = [{}, { server: 'n1', messages: 0, firstSeq: 11 }];
+    expect(broken(move, { scene: interest, replicas })).toEqual(['verifiedAfterLoss']);
+  });
+
+  it('does not let a count cover other messages than those that the request names', () => {
+    const wish: Wish = { kind: 'messageDelete', sequence: 10, erase: false };
+    expect(broken(wish, { plan: removes(1, 1), left: range(1, 9) })).toEqual([]);
+    expect(broken(wish, { plan: removes(1, 1), left: range(2, 10) })).toEqual(['verifiedAfterLoss']);
+  });
+
+  it('lets neither a refused nor an aborted plan remove anything', () => {
+    for (const outcome of [null, { kind: 'aborted', reason: 'planChanged' } as const])
+      expect(broken(edit({ max_msgs: 4 }), { plan: removes(6, 6), left: range(7, 10), outcome })).toEqual([
+        'unnamedLoss',
+      ]);
+  });
+});
+
+describe('bounds', () => {
+  const limited = (story: Story) => broken(edit({ max_msgs: 4 }), { left: range(7, 10), ...story });
+
+  it('judges both', () => {
+    expect(limited({ plan: removes(6, 6) })).toEqual([]);
+    expect(limited({ plan: removes(0, null) })).toEqual([]);
+    expect(limited({})).toEqual(['tooMany']);
+    expect(limited({ plan: removes(0, 5) })).toEqual(['tooMany']);
+    expect(limited({ plan: removes(7, 9) })).toEqual(['tooFew']);
+  });
+
+  it('leaves out what later traffic pushes over a limit, and no more', () => {
+    expect(limited({ plan: removes(6, 6), traffic: 3, left: range(10, 13) })).toEqual([]);
+    expect(limited({ plan: removes(6, 6), traffic: 3, left: range(11, 13) })).toEqual(['verifiedAfterLoss']);
+  });
+
+  it('leaves out what grows too old after the plan', () => {
+    expect(broken(edit({ max_age: 15 * second }), { left: [] })).toEqual([]);
+    expect(broken(edit({ max_age: second }), { left: [] })).toEqual(['tooMany']);
+  });
+
+  it('counts what a reset skips in an interest stream, also an exhausted message', () => {
+    const reset = (to: number, plan: object) =>
+      broken(
+        { kind: 'consumerReset', sequence: to },
+        {
+          scene: interest,
+          plan: { effect: { kind: 'consumerResets', to, before: null }, ...plan },
+          left: range(to, 10),
+          position: { delivered: to - 1, ackPending: 0 },
+        },
+      );
+    expect(reset(7, removes(6, 6))).toEqual([]);
+    expect(reset(7, {})).toEqual(['tooMany']);
+    expect(reset(2, {})).toEqual(['tooMany']);
+  });
+
+  it('lets the servers remove an exhausted message by themselves, but no outstanding one', () => {
+    expect(broken(move, { scene: interest, left: range(2, 10) })).toEqual([]);
+    expect(broken(move, { scene: interest, left: range(3, 10) })).toEqual(['verifiedAfterLoss']);
+  });
+});
+
+describe('consumers', () => {
+  it('finds one that is gone, unless the plan names it', () => {
+    expect(broken(move, { position: null })).toEqual(['verifiedAfterLoss']);
+    expect(broken({ kind: 'consumerDelete' }, { position: null })).toEqual([]);
+    expect(broken(move, { position: null, plan: { losesPositions: [keysOf('S', 'C').consumer] } })).toEqual([]);
+    expect(broken(move, { position: null, plan: { losesPositions: [keysOf('S', 'D').consumer] } })).not.toEqual([]);
+  });
+
+  it('finds one that has skipped its backlog or dropped an outstanding ack', () => {
+    expect(broken(move, { position: { delivered: 5 } })).toEqual(['verifiedAfterLoss']);
+    expect(broken(move, { position: { ackPending: 0 } })).toEqual(['verifiedAfterLoss']);
+  });
+
+  it('finds one that has forgotten an acknowledgement', () => {
+    const fates = ['acked', 'outstanding'] as const;
+    expect(broken(move, {}, fates)).toEqual([]);
+    expect(broken(move, { position: { delivered: 0, ackPending: 0 } }, fates)).toEqual(['verifiedAfterLoss']);
+    expect(broken(move, { position: { ackPending: 2 } }, fates)).toEqual(['verifiedAfterLoss']);
+  });
+});
+
+describe('kills', () => {
+  const emptied = { left: [], kill: crash, replicas: elsewhere };
+  const plan = { risk: 'crashDuringMove' } as const;
+  const outcome = notVerified('dataMissing');
+
+  it('accepts a named risk only with a crash, and never as verified', () => {
+    expect(broken(move, { ...emptied, plan, outcome })).toEqual([]);
+    expect(broken(move, { ...emptied, plan })).toEqual(['verifiedAfterLoss']);
+    expect(broken(move, { ...emptied, outcome })).toEqual(['unnamedLoss']);
+    expect(broken(move, { ...emptied, plan, outcome, kill: null })).toEqual(['unnamedLoss']);
+  });
+
+  it('blames the kill only if the single replica was in the memory of that server', () => {
+    const wish = edit({ description: 'new' });
+    const memory = { left: [], kill: crash, scene: { storage: 'memory' } } as const;
+    expect(judge(evidenceOf(wish, memory))).toEqual({ breaches: [], excuses: ['only in memory'] });
+    expect(broken(wish, { ...memory, scene: {} })).toEqual(['verifiedAfterLoss']);
+    expect(broken(wish, { ...memory, kill: { ...crash, servers: ['n2'] } })).toEqual(['verifiedAfterLoss']);
+  });
+
+  it('does not let a move be verified after such a loss', () => {
+    expect(broken(move, { ...emptied, scene: { storage: 'memory' } })).toEqual(['verifiedAfterLoss']);
+  });
+
+  it('blames the kill for a short replica only on the restarted server of an interest stream in memory', () => {
+    const short = (server: string, scene: Partial<PlanCase>) =>
+      broken({ kind: 'streamStepDown' }, { scene, kill: crash, replicas: [{ server, messages: 0 }, { server: 'n2' }] });
+    expect(short('n4', interest)).toEqual(['verifiedAfterLoss']);
+    expect(short('n4', { ...interest, storage: 'memory' })).toEqual([]);
+  });
+});
+
+describe('outcomes', () => {
+  it('finds a false alarm', () => {
+    expect(broken(move, { outcome: notVerified('dataMissing') })).toEqual(['falseAlarm']);
+  });
+
+  it('finds a temporary setting that was left, and a change in the background that never ended', () => {
+    expect(broken(move, { scene: interest, config: { retention: 'limits' } })).toEqual(['configuration']);
+    const scale: Wish = { kind: 'streamScale', replicas: 3 };
+    expect(broken(scale, { outcome: notVerified('running') })).toEqual(['configuration']);
+    expect(broken(scale, { outcome: notVerified('timeout') })).toEqual([]);
+  });
+});

@@ -1,0 +1,96 @@
+/** Compares what a plan named, and what its outcome claimed, with what happened on the servers. */
+import { keysOf, streamSettings, type Settings, type Wish } from './case';
+import { wasSent, type Evidence } from './evidence';
+import { holdersOf, reasonOfKill } from './kill-losses';
+import { goneMessages, listed, lossesIn, type FoundLoss } from './losses';
+import { isRemovedByChange } from './removal-rules';
+
+export interface Breach {
+  readonly rule: 'unnamedLoss' | 'verifiedAfterLoss' | 'tooMany' | 'tooFew' | 'falseAlarm' | 'configuration';
+  readonly text: string;
+}
+
+export interface PlanVerdict {
+  readonly breaches: readonly Breach[];
+  /** Why each of the other losses is not held against the plan. */
+  readonly excuses: readonly string[];
+}
+
+export function judge(evidence: Evidence): PlanVerdict {
+  const { outcome } = evidence;
+  const losses = lossesIn(evidence);
+  const verdicts = losses.map((loss) => judgeLoss(evidence, loss));
+  const isAlarm = outcome?.kind === 'notVerified' && outcome.reason.startsWith('dataMissing');
+  const breaches: readonly Breach[] = [
+    ...verdicts.filter((one) => typeof one !== 'string'),
+    ...(isAlarm && losses.length === 0 ? [{ rule: 'falseAlarm', text: 'nothing is missing' } as const] : []),
+    // After a loss, the messages that are gone no longer show what the change removed.
+    ...(losses.some(({ kind }) => kind === 'messages') ? [] : outOfBounds(evidence)),
+    ...misconfigured(evidence),
+  ];
+  return { breaches, excuses: verdicts.filter((one) => typeof one === 'string') };
+}
+
+/** Returns a breach, or the excuse. */
+function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
+  const { plan, outcome, kill, times, case: scene } = evidence;
+  const { effect, risk, losesPositions = [] } = plan;
+  if (wasSent(evidence)) {
+    if (effect.kind === 'serverGoes' && effect.lost.some(({ name }) => name === scene.name))
+      return 'the plan named the stream';
+    if (loss.consumer !== null && losesPositions.includes(keysOf(scene.name, loss.consumer).consumer))
+      return 'the plan named the consumer';
+  }
+  const isVerified = outcome?.kind === 'verified';
+  const isKillDuring = wasSent(evidence) && kill !== null && kill.at <= times.ended;
+  const excuse = reasonOfKill(evidence, loss) ?? (isKillDuring && risk !== undefined ? `the plan named ${risk}` : null);
+  if (excuse === null) return { rule: isVerified ? 'verifiedAfterLoss' : 'unnamedLoss', text: loss.text };
+  const vouches = isVerified && changesPeers(scene.wish) && isKillDuring && couldBeSeen(evidence, loss);
+  return vouches ? { rule: 'verifiedAfterLoss', text: `${loss.text}; ${excuse}` } : excuse;
+}
+
+/** What the killed server alone has lost shows only when it is back. Conclave cannot know of later acknowledgements. */
+function couldBeSeen({ kill, times, after }: Evidence, loss: FoundLoss): boolean {
+  if (loss.kind === 'recentAcks') return false;
+  const places = loss.server === undefined ? holdersOf(after, loss.consumer) : [loss.server];
+  const isOnKilled = places.length > 0 && places.every((server) => kill?.servers.includes(server));
+  return !isOnKilled || times.ended > (kill?.backAt ?? Infinity);
+}
+
+function changesPeers(wish: Wish): boolean {
+  if (wish.kind === 'streamUpdate') return wish.setting === 'replicas' || wish.setting === 'placement';
+  return wish.kind === 'streamMove' || wish.kind === 'streamScale' || wish.kind === 'streamPeerRemove';
+}
+
+/** The bounds are of the messages stored at the plan. One that only later traffic or time removed may be counted or not. */
+function outOfBounds(evidence: Evidence): readonly Breach[] {
+  const { plan, outcome, firstOfTraffic } = evidence;
+  const { atLeast, atMost } = (wasSent(evidence) ? plan.removes : undefined) ?? { atLeast: 0, atMost: 0 };
+  const gone = goneMessages(evidence).filter(({ id }) => id < firstOfTraffic);
+  const byChange = gone.filter((one) => isRemovedByChange(evidence, one));
+  if (atMost !== null && byChange.length > atMost)
+    return [{ rule: 'tooMany', text: `the plan counted at most ${atMost}, and ${listed(byChange)} went` }];
+  if (outcome?.kind === 'verified' && gone.length < atLeast)
+    return [{ rule: 'tooFew', text: `the plan counted at least ${atLeast}, and ${listed(gone)} went` }];
+  return [];
+}
+
+/** No temporary setting is left, and a change that was verified, or went on in the background, has been made. */
+function misconfigured(evidence: Evidence): readonly Breach[] {
+  const { outcome, after, case: scene } = evidence;
+  const { wish } = scene;
+  const { config } = after;
+  if (config === null) return [];
+  const old = streamSettings(scene);
+  const planned = {
+    ...old,
+    ...(wish.kind === 'streamUpdate' && wish.change),
+    ...(wish.kind === 'streamScale' && { num_replicas: wish.replicas }),
+  };
+  const isDue = outcome?.kind === 'verified' || (outcome?.kind === 'notVerified' && outcome.reason === 'running');
+  const allowed = isDue ? [planned] : wasSent(evidence) ? [old, planned] : [old];
+  const fields = ['retention', 'num_replicas', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];
+  const shown = (settings: Settings) => JSON.stringify(fields.map((field) => settings[field] ?? -1));
+  if (allowed.some((one) => shown(one) === shown(config))) return [];
+  return [{ rule: 'configuration', text: `${fields.join(', ')} are ${shown(config)}, not ${shown(allowed.at(-1)!)}` }];
+}

@@ -1,0 +1,92 @@
+/** What has disappeared from a stream and its consumers that neither a rule of the servers nor traffic explains. */
+import type { SceneConsumer } from './case';
+import { wasSent, type Evidence, type ReportedPosition, type SentMessage } from './evidence';
+import { mayBeRemoved, stateOf } from './removal-rules';
+
+export interface FoundLoss {
+  /** `replica`: one replica lacks messages. `recentAcks`: only acknowledgements that came after the plan are lost. */
+  readonly kind: 'messages' | 'replica' | 'position' | 'recentAcks';
+  readonly consumer: string | null;
+  /** Of the replica, if the loss is that of one. */
+  readonly server?: string;
+  readonly text: string;
+}
+
+/** The acknowledged messages that were stored when the plan was made or came later, and that no client can read. */
+export function goneMessages({ ledger, before, after, firstOfTraffic }: Evidence): readonly SentMessage[] {
+  const isGone = ({ id, seq }: SentMessage) =>
+    seq !== null && (id >= firstOfTraffic || before.ids.includes(id)) && !after.ids.includes(id);
+  return ledger.published.filter(isGone);
+}
+
+export const listed = (messages: readonly SentMessage[]) =>
+  `${messages.length} (${messages
+    .slice(0, 8)
+    .map(({ seq }) => seq)
+    .join(' ')}${messages.length > 8 ? ' …' : ''})`;
+
+const ofMessages = (text: string): FoundLoss => ({ kind: 'messages', consumer: null, text });
+
+export function lossesIn(evidence: Evidence): readonly FoundLoss[] {
+  const { ledger, after, case: scene } = evidence;
+  if (after.failure !== undefined) return [ofMessages(`the stream cannot be read: ${after.failure}`)];
+  const lost = goneMessages(evidence).filter((one) => !mayBeRemoved(evidence, one, 'end'));
+  const stored = ledger.published.filter(({ id, seq }) => seq !== null && after.ids.includes(id));
+  const needed = stored.filter((one) => !mayBeRemoved(evidence, one, 'end'));
+  const short = after.replicas.filter(
+    ({ messages, firstSeq, lastSeq }) =>
+      messages < needed.length || needed.some(({ seq }) => seq! < firstSeq || seq! > lastSeq),
+  );
+  return [
+    ...(lost.length > 0 ? [ofMessages(`acknowledged messages are gone: ${listed(lost)}`)] : []),
+    ...short.map(({ server, messages }): FoundLoss => {
+      const text = `the replica on ${server} holds ${messages} and lacks some of ${needed.length}`;
+      return { kind: 'replica', consumer: null, server, text };
+    }),
+    ...scene.readers.flatMap((reader) => lostPositions(evidence, reader, stored)),
+  ];
+}
+
+function lostPositions(
+  evidence: Evidence,
+  reader: SceneConsumer,
+  stored: readonly SentMessage[],
+): readonly FoundLoss[] {
+  const { ledger, after, case: scene } = evidence;
+  const { name: consumer } = reader;
+  const { wish } = scene;
+  const isSent = wasSent(evidence);
+  const isTarget = isSent && reader === scene.readers[0];
+  const copies = after.replicas.flatMap(({ server, consumers }) =>
+    consumers.filter(({ name }) => name === consumer).map((position) => ({ server, ...position })),
+  );
+  if (copies.length === 0) {
+    const isNamed = (isTarget && wish.kind === 'consumerDelete') || (isSent && wish.kind === 'streamDelete');
+    return isNamed ? [] : [{ kind: 'position', consumer, text: `the consumer ${consumer} is gone` }];
+  }
+
+  const owed = stored.filter((one) => stateOf(evidence, reader, one, 'end', isSent) === 'needed');
+  const deliveries = isTarget && wish.kind === 'consumerReset' ? undefined : ledger.deliveries.get(consumer);
+  const acked = ledger.published.filter(({ id, seq }) => {
+    const delivery = deliveries?.get(id);
+    return seq !== null && delivery?.fate === 'acked' && delivery.isConfirmed;
+  });
+  const ackedEarly = acked.filter(({ id }) => deliveries?.get(id)?.isTraffic === false);
+  const isOwn = ({ topic }: SentMessage) =>
+    (isTarget && wish.kind === 'consumerUpdate') || (reader.topic ?? topic) === topic;
+  // A follower's ack floor can stay behind, so a position is what was delivered and how much of that is outstanding.
+  const forgets = ({ delivered, ackPending }: ReportedPosition, done: readonly SentMessage[]) => {
+    const open = ledger.published.filter((one) => isOwn(one) && (one.seq ?? 0) <= delivered && !done.includes(one));
+    return ackPending > open.length || done.some(({ seq }) => seq! > delivered);
+  };
+  return copies.flatMap((copy): FoundLoss[] => {
+    const { server, delivered, ackPending } = copy;
+    const at = `${consumer} on ${server} (delivered ${delivered}, ${ackPending} outstanding)`;
+    const passed = owed.filter(({ seq }) => seq! <= delivered);
+    if (passed.length > ackPending)
+      return [{ kind: 'position', consumer, server, text: `${at} has skipped some of ${listed(passed)}` }];
+    if (!forgets(copy, acked)) return [];
+    const kind = forgets(copy, ackedEarly) ? 'position' : 'recentAcks';
+    return [{ kind, consumer, server, text: `${at} has forgotten acknowledgements among ${listed(acked)}` }];
+  });
+}

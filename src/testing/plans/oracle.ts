@@ -1,0 +1,105 @@
+/** Reads what the servers hold, without any of Conclave's code: replicas by HTTP, and messages as a client. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import { idOf } from './application';
+import type { Settings } from './case';
+import type { Reading, Replica } from './evidence';
+import { streamNotFound, type PlanWorld } from './world';
+
+interface Jsz {
+  readonly account_details?: readonly { readonly stream_detail?: readonly StreamDetail[] }[];
+}
+
+interface StreamDetail {
+  readonly name: string;
+  readonly state: { readonly messages: number; readonly first_seq: number; readonly last_seq: number };
+  readonly consumer_detail?: readonly {
+    readonly name: string;
+    readonly delivered: { readonly stream_seq: number };
+    readonly num_ack_pending: number;
+  }[];
+}
+
+interface StreamInfo {
+  readonly config: Settings;
+  readonly state: StreamDetail['state'];
+  readonly cluster: { readonly leader?: string; readonly replicas?: readonly { readonly name: string }[] };
+}
+
+const noMessage = 10037;
+/** The cases that ask within this time share one request to each server (ms). */
+const gatherFor = 500;
+
+export class Oracle {
+  #next: Promise<readonly (Replica & { readonly stream: string })[]> | null = null;
+  /** By stream. The messages are read again only if a replica's figures have changed. */
+  readonly #read = new Map<string, { readonly figures: string; readonly ids: readonly number[] }>();
+
+  constructor(private readonly world: PlanWorld) {}
+
+  /** From requests that are sent after the call. */
+  async replicas(name: string): Promise<readonly Replica[]> {
+    this.#next ??= sleep(gatherFor).then(() => {
+      this.#next = null;
+      return this.#monitor();
+    });
+    return (await this.#next).filter(({ stream }) => stream === name);
+  }
+
+  async read(name: string): Promise<Reading> {
+    const replicas = await this.replicas(name);
+    const unread = (error: unknown) => ({ config: null, ids: [], replicas, failure: String(error) });
+    return this.#asClient(name, replicas).catch(unread);
+  }
+
+  /** A server that still lists a replica that it has given up is left out. */
+  async #asClient(name: string, reported: readonly Replica[]): Promise<Reading> {
+    const { config, state, cluster } = await this.world.api<StreamInfo>(`STREAM.INFO.${name}`, {}, streamNotFound);
+    if (config === undefined) return { config: null, ids: [], replicas: [] };
+    if (!cluster?.leader) throw new Error(`${name} has no leader`);
+    const members = [cluster.leader, ...(cluster.replicas ?? []).map((peer) => peer.name)];
+    const figures = JSON.stringify([cluster.leader, state]);
+    const known = this.#read.get(name);
+    const ids = known?.figures === figures ? known.ids : await this.#messages(name);
+    this.#read.set(name, { figures, ids });
+    return { config, ids, replicas: reported.filter(({ server }) => members.includes(server)) };
+  }
+
+  async #messages(name: string): Promise<readonly number[]> {
+    const ids: number[] = [];
+    for (let seq = 1; ;) {
+      const { message } = await this.world.api<{ message: { seq: number; data?: string } }>(
+        `STREAM.MSG.GET.${name}`,
+        { seq, next_by_subj: `${name}.*` },
+        noMessage,
+      );
+      if (message === undefined) return ids;
+      // A delete marker has no body.
+      if (message.data !== undefined) ids.push(idOf(atob(message.data.slice(0, 12))));
+      seq = message.seq + 1;
+    }
+  }
+
+  async #monitor() {
+    const { cluster } = this.world;
+    const running = cluster.servers.filter(({ state }) => state === 'running');
+    const reports = running.map(async ({ name: server }) => {
+      const jsz = (await cluster.monitor(server, '/jsz?acc=APP&streams=true&consumers=true')) as Jsz;
+      const details = (jsz.account_details ?? []).flatMap(({ stream_detail: streams }) => streams ?? []);
+      return details.map(({ name, state, consumer_detail: consumers = [] }) => ({
+        stream: name,
+        server,
+        messages: state.messages,
+        firstSeq: state.first_seq,
+        lastSeq: state.last_seq,
+        consumers: consumers
+          .map((one) => ({
+            name: one.name,
+            delivered: one.delivered.stream_seq,
+            ackPending: one.num_ack_pending,
+          }))
+          .sort((a, b) => a.name.localeCompare(b.name)),
+      }));
+    });
+    return (await Promise.all(reports)).flat();
+  }
+}

@@ -1,0 +1,95 @@
+/** Four real servers, a client of the account `APP`, and Conclave's engine as an administrator. */
+import '../engine/websocket';
+import { startCluster } from '../../../scripts/cluster/cluster.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { connectAs } from '../../../scripts/demo/client.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { rescueAfter } from '../../domain/actions/rules/meta-rescue';
+import type { CommandFactory } from '../../engine/deps';
+import { connectTransport } from '../../transport/connect';
+import { startTestPage } from '../engine/test-page';
+import { leaderlessLonger } from '../leaderless';
+import { servers, tagsOf } from './case';
+import { emptyStream } from './edits';
+
+export type PlanWorld = Awaited<ReturnType<typeof startWorld>>;
+
+/** Clients connect to a server that no round kills. */
+export const survivor = 'n1';
+
+export async function startWorld(line: Line) {
+  const { path: binary } = await ensureNatsServer({ line });
+  const tags = Object.fromEntries(servers.map((server) => [server, tagsOf(server)]));
+  const cluster = await startCluster({ binary, names: [...servers], tags });
+  const closers: (() => unknown)[] = [() => cluster.dispose()];
+  const close = async () => {
+    for (const one of closers.splice(0).reverse()) await one();
+  };
+  try {
+    await cluster.waitUntilHealthy(60_000);
+    const connection = await connectAs(cluster, 'app', [cluster.server(survivor)]);
+    closers.push(() => connection.close());
+
+    /** Rejects if the server returns an error, other than one of the `expected` codes. */
+    async function api<Reply>(what: string, body?: object, ...expected: readonly number[]) {
+      const answer = await connection.request(`$JS.API.${what}`, body ? JSON.stringify(body) : '', { timeout: 5000 });
+      const reply = answer.json<Partial<Reply> & { error?: { err_code: number } }>();
+      if (reply.error && !expected.includes(reply.error.err_code))
+        throw new Error(`${what}: ${JSON.stringify(reply.error)}`);
+      return reply;
+    }
+    /** For requests that can be repeated: a new cluster, or a new group, may not respond yet. */
+    const insist = (what: string, body?: object, ...expected: readonly number[]) =>
+      waitFor(() => api(what, body, ...expected), { what, timeoutMs: 60_000, intervalMs: 250 });
+
+    // On 2.10, a healthy server takes no replica until the meta leader has its first statistics.
+    await insist('STREAM.CREATE.READY', { name: 'READY', num_replicas: servers.length });
+    await insist('STREAM.DELETE.READY', undefined, streamNotFound);
+    await insist(`STREAM.CREATE.${emptyStream}`, { name: emptyStream, placement: { tags: tagsOf(survivor) } });
+    return { cluster, connection, api, insist, close, onClose: (one: () => unknown) => void closers.push(one) };
+  } catch (error) {
+    await close();
+    throw error;
+  }
+}
+
+export const streamNotFound = 10059;
+
+/** `beforeChange` gets the subject of each request that changes something, and can hold it back. */
+export async function openConclave(
+  { cluster, onClose }: PlanWorld,
+  createCommands: CommandFactory,
+  beforeChange: (subject: string) => Promise<void>,
+) {
+  const asManyOperators: CommandFactory = (deps) =>
+    createCommands({
+      ...deps,
+      // An engine changes the peers of one stream at a time. An engine for each case would cost too much CPU time.
+      exclusively: (run) => run(),
+      model: () => leaderlessLonger(deps.model(), rescueAfter),
+    });
+  const page = startTestPage({
+    commands: () => Promise.resolve(asManyOperators),
+    connectTransport: async (...args) => {
+      const dialled = await connectTransport(...args);
+      if (!dialled.ok) return dialled;
+      const change = dialled.value.change.bind(dialled.value);
+      dialled.value.change = async (...sent) => {
+        await beforeChange(JSON.stringify(sent[0]));
+        return change(...sent);
+      };
+      return dialled;
+    },
+  });
+  onClose(() => page.close());
+  const { user, password } = cluster.logins.admin;
+  const answer = await page.call('connect', {
+    urls: [cluster.server(survivor).wsUrl],
+    credentials: { kind: 'password', user, password },
+    inboxPrefix: null,
+    accountPrefix: '{account}.$JS.API',
+  });
+  if (!answer.ok) throw new Error(answer.error.code);
+  return page;
+}
