@@ -18,7 +18,7 @@ const keepDeadline = 5000;
 type RunPlan = (sending: (sent: Plan) => void) => Promise<Outcome>;
 
 /** The same pipeline, with an audit log that names this person for everything that is sent through it. */
-export function actingFor(deps: PipelineDeps, person: string | undefined): PipelineDeps {
+export function actingFor<Deps extends PipelineDeps>(deps: Deps, person: string | undefined): Deps {
   const { audit } = deps;
   return person === undefined ? deps : { ...deps, audit: { ...audit, actor: () => ({ person, ...audit.actor() }) } };
 }

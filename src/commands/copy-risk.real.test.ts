@@ -10,7 +10,11 @@ import { leaderOf, operate } from '../testing/engine/operate';
 import { startWriters } from '../testing/engine/traffic';
 import { createCommands } from './create-commands';
 
-describeLines('2.14', '2.11')('copying streams between four %s servers', (line) => {
+describeLines(
+  '2.14',
+  '2.12',
+  '2.11',
+)('copying streams between four %s servers', (line) => {
   const hasInterestFault = isAtLeast(line, 2, 15);
   let cluster: Cluster;
   const operated = operate(
@@ -18,7 +22,7 @@ describeLines('2.14', '2.11')('copying streams between four %s servers', (line) 
     () => cluster,
     () => Promise.resolve(createCommands),
   );
-  const { api, ask, publish, copies, permitted, refusedFor, run } = operated;
+  const { api, ask, publish, copies, permitted, run } = operated;
 
   beforeAll(async () => {
     cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, names: ['n1', 'n2', 'n3', 'n4'] });
@@ -66,20 +70,23 @@ describeLines('2.14', '2.11')('copying streams between four %s servers', (line) 
     await expectWhole('THREE', 3);
   }, 120_000);
 
-  if (hasInterestFault)
-    it('an R1 interest stream is moved and scaled only with Limits retention, and then loses nothing', async () => {
-      const { page, stream, move, edit } = await withBacklog('ONE', 'interest', 1);
-      const scale = { kind: 'streamScale', stream, replicas: 3 } as const;
-      const placed = edit({ placement: { tags: ['az:a'] } });
-      for (const command of [move(), scale, edit({ num_replicas: 3 }), placed])
-        await refusedFor(page, command, 'interestAtRisk');
+  if (isAtLeast(line, 2, 12))
+    it('an R1 interest stream moves and scales under traffic by way of temporary settings, and loses nothing', async () => {
+      const { page, move, edit } = await withBacklog('ONE', 'interest', 1);
+      const configOf = async () => ((await ask('$JS.API.STREAM.INFO.ONE')) as { config: object }).config;
+      const before = await configOf();
+      const { from } = move();
+      expect((await permitted(page, move())).detour).toBe(hasInterestFault ? 'limitsRetention' : 'secondReplica');
 
       const writers = await startWriters(cluster, ['ONE'], 50);
       onTestFinished(() => writers.close());
-      expect(await run(page, edit({ retention: 'limits' }))).toMatchObject({ kind: 'verified' });
-      expect(await run(page, move())).toMatchObject({ kind: 'verified' });
-      expect(await run(page, scale)).toMatchObject({ kind: 'verified' });
+      expect(await run(page, move())).toMatchObject({
+        kind: 'verified',
+        result: { members: [expect.not.stringMatching(from)] },
+      });
+      expect(await configOf()).toEqual(before);
       expect(await run(page, edit({ num_replicas: 3 }))).toMatchObject({ kind: 'verified' });
+      expect(await configOf()).toEqual({ ...before, num_replicas: 3 });
       expect(await writers.lost()).toEqual([]);
       await expectWhole('ONE', 3);
     }, 180_000);

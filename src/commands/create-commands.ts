@@ -14,8 +14,9 @@ import { asConfirmed, withAuditOutage } from './audit-emergency';
 import { actingFor, runAudited } from './audited';
 import type { CommandDeps } from './deps';
 import { EvacuationDriver } from './evacuation-driver';
+import { PeerChanges } from './peer-change/peer-changes';
 import { runRescue } from './rescue';
-import { planNow, planUnattended, runCommand, send, type Deliver } from './run';
+import { planNow, planUnattended, runCommand, send } from './run';
 import { Mover } from './streaming/mover';
 import { tenantPipelines } from './tenant-pipeline';
 import { finishStep, withStepChecks } from './unattended-step';
@@ -26,7 +27,8 @@ export type Commands = ReturnType<typeof createCommands>;
 /** The entry point for everything that changes a cluster. Only the full engine includes this code. */
 export function createCommands(given: CommandDeps) {
   const senders = new AccountConnections(given);
-  const whole = { ...given, senders };
+  const peerChanges = new PeerChanges();
+  const whole = { ...given, senders, peerChanges };
   const pipelineOf = tenantPipelines(whole);
   const catchUp = new AuditCatchUp(whole);
   const pipelineFor = ({ service }: QueryingPage) => actingFor(pipelineOf(service?.tenant), service?.person);
@@ -50,17 +52,18 @@ export function createCommands(given: CommandDeps) {
           record(sent);
           listeners.get(confirmed)?.();
         };
-        const deliver: Deliver = async (fresh) => {
+        const admit = (fresh: Plan): Outcome | null => {
           if (!isExclusive && changesPeers(command, fresh.effect)) return { kind: 'aborted', reason: 'planChanged' };
           // Only someone with the right to purge can have confirmed a plan that removes messages.
           if (removesUnconfirmed(confirmed, fresh)) return { kind: 'aborted', reason: 'removesMessages' };
           sending(fresh);
-          return send(deps, fresh);
+          return null;
         };
-        const run = () =>
-          command.kind === 'metaRescue'
-            ? runRescue(deps, confirmed, sending)
-            : runCommand(deps, confirmed, undefined, deliver);
+        const run = () => {
+          if (command.kind === 'metaRescue') return runRescue(deps, confirmed, sending);
+          if (isExclusive) return peerChanges.run(deps, { plan: { ...plan, basis: confirmed.basis }, admit });
+          return runCommand(deps, confirmed, undefined, async (fresh) => admit(fresh) ?? send(deps, fresh));
+        };
         const outcome = await (isExclusive ? deps.exclusively(run) : run());
         return outcome ?? { kind: 'aborted', reason: 'anotherRunning' };
       });
@@ -91,7 +94,7 @@ export function createCommands(given: CommandDeps) {
     runOperation: (call: Omit<OperationCall<unknown, OpError>, 'refuse'>) =>
       runOperation(pipelineFor(call.page), { ...call, refuse: (reason): OpError => ({ code: 'refused', reason }) }),
     stop: () => {
-      for (const part of [evacuation, mover, catchUp, senders]) part.stop();
+      for (const part of [evacuation, mover, peerChanges, catchUp, senders]) part.stop();
     },
   };
 }

@@ -2,7 +2,9 @@ import type { StreamingSource } from '../collect/streaming/streaming-source';
 import type { ContentBudget } from '../domain/account/queries/content-budget';
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { Clock } from '../domain/base/clock';
-import type { AccountId, ConsumerKey, DomainName, ServerName, StreamName } from '../domain/base/ids';
+import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey, StreamName } from '../domain/base/ids';
+import type { LocalMs } from '../domain/base/time';
+import type { Loss } from '../domain/cluster/losses/loss';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Comparisons } from '../domain/cluster/verification/comparison';
@@ -24,6 +26,10 @@ export type RereadScope =
       readonly account: AccountId;
       readonly stream?: StreamName;
       readonly consumer?: ConsumerKey;
+      /** Also if the account has too many consumers to read them with its streams. */
+      readonly withAllConsumers?: true;
+      /** Limits `withAllConsumers` to one stream, where that is possible. */
+      readonly consumersOf?: StreamKey;
     };
 
 /** What commands need from the running session. */
@@ -36,6 +42,12 @@ export interface CommandDeps {
   readonly listRun?: (head: RunHead, driver: RunDriver) => void;
   /** Of a meta group. In the service, it includes earlier runs. */
   readonly leaderHistory?: (domain: DomainName) => LeaderHistory | undefined;
+  readonly losses: {
+    /** Raises a finding, which lasts until a person closes it. */
+    readonly report: (loss: Loss) => void;
+    /** Whether anybody has asked since then to remove the stream's messages or, if one is given, to reset or delete a consumer. */
+    readonly isRequested: (consumer: ConsumerKey | null, stream: StreamKey, since: LocalMs) => boolean;
+  };
   /** What verifying replicas has found. */
   readonly comparisons?: () => Comparisons;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */

@@ -1,5 +1,5 @@
 import { isMoving } from '../domain/actions/checklists/decommission';
-import type { Outcome } from '../domain/actions/commands/command';
+import type { Command, Outcome } from '../domain/actions/commands/command';
 import {
   evacuationClusterOf,
   personOf,
@@ -12,13 +12,14 @@ import {
 } from '../domain/actions/evacuation/evacuation';
 import { alarmIn, nextStep } from '../domain/actions/evacuation/next-step';
 import { evacuation, isMovingOff } from '../domain/actions/evacuation/plan';
+import { isCopyRisk } from '../domain/actions/preconditions/copy-risk';
 import { streamPlace, type AccountId, type StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import { invariant } from '../lib/invariant';
 import { sleep } from '../lib/waiting';
 import { actingFor } from './audited';
-import type { PipelineDeps } from './deps';
 import { cancelIfLeaderless, isFailure, nothingToCancel, runWithLockHeld } from './evacuation-send';
+import type { RunDeps } from './peer-change/peer-changes';
 
 /** Interval between checks of the model (ms). */
 const tick: DurationMs = 500;
@@ -41,7 +42,7 @@ type EvacuationTarget = Pick<EvacuationRun, 'server' | 'domain'>;
  * lock from the first move until the evacuation is done, paused or stopped by an alarm.
  */
 export class EvacuationDriver {
-  readonly #deps: PipelineDeps;
+  readonly #deps: RunDeps;
   /** Abort counts by stream, or by server-wide request. */
   readonly #aborts = new Map<StreamKey | 'evacuate' | 'stepDown', number>();
   readonly #readAt = new Map<AccountId, LocalMs>();
@@ -59,7 +60,7 @@ export class EvacuationDriver {
   #alarmedAt: LocalMs | null = null;
   #wake: () => void = () => undefined;
 
-  constructor(deps: PipelineDeps) {
+  constructor(deps: RunDeps) {
     this.#deps = deps;
   }
 
@@ -210,7 +211,7 @@ export class EvacuationDriver {
     this.#change({ sent: [...sent, stream] });
     const isCancelled = () => this.#calledOff.has(stream);
     const deps = this.#acting;
-    const moved = await runWithLockHeld(deps, { kind: 'streamMove', stream, from }, isCancelled);
+    const moved = await this.#send({ kind: 'streamMove', stream, from }, isCancelled);
     const outcome = isCancelled() ? moved : await cancelIfLeaderless(deps, stream, moved);
     const shouldRetry = !isCancelled() && (await this.#shouldRetry(stream, outcome));
     this.#change({ sent: this.#known.sent.filter((key) => key !== stream) });
@@ -221,11 +222,18 @@ export class EvacuationDriver {
     const { server, domain } = this.#known;
     this.#single = true;
     this.#change({ askedAll: true });
-    const outcome = await runWithLockHeld(this.#acting, { kind: 'serverEvacuate', server, domain });
+    const outcome = await this.#send({ kind: 'serverEvacuate', server, domain });
     const shouldRetry = await this.#shouldRetry('evacuate', outcome);
     this.#single = false;
     if (shouldRetry) this.#change({ askedAll: false });
     else if (isFailure(outcome)) this.#requestFailed(outcome);
+  }
+
+  /** Waits until the data has been compared. If that is after a pause or a cancellation, only the finding reports a loss. */
+  async #send(command: Command, isCancelled?: () => boolean): Promise<Outcome> {
+    const deps = this.#acting;
+    const outcome = await runWithLockHeld(deps, command, isCancelled);
+    return deps.peerChanges.finish(deps, command, outcome, () => this.#ended || this.#known.state.kind !== 'running');
   }
 
   /** The model shows the result: the leader is checked before each step. */
@@ -294,6 +302,8 @@ export class EvacuationDriver {
 
   #fail(stream: StreamKey, outcome: Outcome): void {
     this.#change({ failed: [...this.#known.failed, { stream, outcome }] });
+    // A stream that turns out to have no safe way is left out, like one that was known to have none.
+    if (outcome.kind === 'aborted' && isCopyRisk(outcome.reason)) return;
     this.#become({ kind: 'stopped', alarm: { kind: 'moveFailed', stream } });
   }
 
@@ -317,7 +327,7 @@ export class EvacuationDriver {
   }
 
   /** Read when a step begins: by its end, someone else may have paused or cancelled. */
-  get #acting(): PipelineDeps {
+  get #acting(): RunDeps {
     return actingFor(this.#deps, personOf(this.#known.state));
   }
 

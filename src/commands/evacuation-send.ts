@@ -1,8 +1,9 @@
 import type { Command, Outcome } from '../domain/actions/commands/command';
 import { asStepOfRun } from '../domain/actions/preconditions/copy-risk';
+import { changesPeers } from '../domain/actions/rules/actions';
 import type { StreamKey } from '../domain/base/ids';
 import { runAudited } from './audited';
-import type { PipelineDeps } from './deps';
+import type { RunDeps } from './peer-change/peer-changes';
 import { planUnattended, runCommand } from './run';
 
 /**
@@ -13,20 +14,24 @@ const moveNotInProgress = 10_129;
 
 /** Runs the full action pipeline except for the peer-change lock, which the evacuation driver already holds. */
 export async function runWithLockHeld(
-  deps: PipelineDeps,
+  deps: RunDeps,
   command: Command,
   isCancelled: () => boolean = () => false,
 ): Promise<Outcome> {
   const plan = asStepOfRun(await planUnattended(deps, command));
   if (plan.permit.kind === 'refused') return { kind: 'aborted', reason: plan.permit.reason };
-  return runAudited(deps, plan, () => runCommand(deps, plan, isCancelled));
+  return runAudited(deps, plan, () =>
+    changesPeers(command, plan.effect)
+      ? deps.peerChanges.run(deps, { plan, admit: () => null, isCalledOff: isCancelled })
+      : runCommand(deps, plan, isCancelled),
+  );
 }
 
 /**
  * On busy servers, moving an R1 stream occasionally leaves it without a leader (2.11, 2.14). Cancelling the move
  * restores the leader, as if nothing had been sent.
  */
-export async function cancelIfLeaderless(deps: PipelineDeps, stream: StreamKey, outcome: Outcome): Promise<Outcome> {
+export async function cancelIfLeaderless(deps: RunDeps, stream: StreamKey, outcome: Outcome): Promise<Outcome> {
   if (outcome.kind !== 'notVerified' || outcome.reason !== 'leaderless') return outcome;
   const { kind } = await runWithLockHeld(deps, { kind: 'streamCancelMove', stream });
   return kind === 'verified' ? { kind: 'aborted', reason: 'noLeader' } : outcome;

@@ -90,6 +90,26 @@ async function checkSendVerify(
   isCancelled: () => boolean,
   deliver: Deliver,
 ): Promise<Outcome> {
+  const checked = await recheck(deps, plan, isCancelled);
+  if (!checked.ok) return { kind: 'aborted', reason: checked.error };
+  const fresh = checked.value;
+  const scope = rereadScopeOf(plan.command);
+  const sentAt = deps.clock.now();
+  const refused = await deliver(fresh);
+  // The verification deadline starts now, because the reply may be late and a data transfer has to finish first.
+  const since = deps.clock.now();
+  if (refused === null) return verify(deps, fresh, scope, { sentAt, since }, isCancelled);
+  return refused.kind === 'failed' && changesPeers(plan.command, fresh.effect)
+    ? verifyAfterError(deps, fresh, scope, refused)
+    : refused;
+}
+
+/** Checks a plan until it is allowed, or has been refused for longer than an election takes. */
+export async function recheck(
+  deps: PipelineDeps,
+  plan: ConfirmedPlan,
+  isCancelled: () => boolean,
+): Promise<Result<Plan, RefusalReason | 'planChanged'>> {
   const scope = rereadScopeOf(plan.command);
   const waitsUntil = deps.clock.now() + recheckTimeout;
   let checked = await check(deps, plan, scope);
@@ -103,17 +123,7 @@ async function checkSendVerify(
     await sleep(deps.clock, recheckPause);
     checked = await check(deps, plan, scope);
   }
-  if (isCancelled()) return { kind: 'aborted', reason: 'calledOff' };
-  if (!checked.ok) return { kind: 'aborted', reason: checked.error };
-  const fresh = checked.value;
-  const sentAt = deps.clock.now();
-  const refused = await deliver(fresh);
-  // The verification deadline starts now, because the reply may be late and a data transfer has to finish first.
-  const since = deps.clock.now();
-  if (refused === null) return verify(deps, fresh, scope, { sentAt, since }, isCancelled);
-  return refused.kind === 'failed' && changesPeers(plan.command, fresh.effect)
-    ? verifyAfterError(deps, fresh, scope, refused)
-    : refused;
+  return isCancelled() ? err('calledOff') : checked;
 }
 
 /** Replans from fresh data. Returns the new plan, or why it must not be sent. */
@@ -190,6 +200,12 @@ export function outcomeIfUnsent(error: TransportError): Outcome | null {
     case 'tooLarge':
       return null;
   }
+}
+
+/** Verifies a plan whose request was sent earlier, and took longer than its deadline. */
+export function verifyAgain(deps: PipelineDeps, plan: Plan, isCancelled: () => boolean): Promise<Outcome> {
+  const now = deps.clock.now();
+  return verify(deps, plan, rereadScopeOf(plan.command), { sentAt: now, since: now }, isCancelled);
 }
 
 /** Polls until the planned effect is visible or the deadline passes. */

@@ -6,7 +6,7 @@ import type { PipelineDeps } from './deps';
  * Gives each tenant a session's pipeline as if its account were alone in the cluster: no plan, refusal or outcome
  * depends on another account, no other account's API is reached, and its changes of peers hold up only each other.
  */
-export function tenantPipelines(whole: PipelineDeps): (tenant: ActingTenant | undefined) => PipelineDeps {
+export function tenantPipelines<Deps extends PipelineDeps>(whole: Deps): (tenant: ActingTenant | undefined) => Deps {
   const changing = new Set<AccountId>();
   return (tenant) => {
     if (tenant === undefined) return whole;

@@ -3,6 +3,7 @@ import type { OpError } from '../domain/session/access/errors';
 import { accountOf } from '../domain/actions/commands/account-of';
 import type { CommandKind, Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
+import { isCopyRisk } from '../domain/actions/preconditions/copy-risk';
 
 /** Their plan is the review of a form, which is needed to correct it. */
 const reviews: readonly CommandKind[] = [
@@ -26,5 +27,5 @@ export function isAccessFailure(failure: AccountQueryFailure | OpError): boolean
 /** Whether an action on a stream or consumer cannot happen now, so that its plan must promise nothing. */
 export function isBlocked({ permit, command }: Plan): boolean {
   if (permit.kind === 'allowed' || lacksAccess(permit.reason)) return false;
-  return accountOf(command) !== null && !reviews.includes(command.kind);
+  return accountOf(command) !== null && (!reviews.includes(command.kind) || isCopyRisk(permit.reason));
 }

@@ -20,7 +20,7 @@ import { MissingAccess } from './access/missing-access';
 import { BackupFirst } from './backup-first';
 import { isBlocked, lacksAccess } from './blocked';
 import { ConsequenceTable } from './consequence-table';
-import { CopyRiskNotice } from './copy-risk-notices';
+import { CopyRiskNotice, DetourNotice } from './copy-risk-notices';
 import { describeEffect } from './effect-text';
 import { ReplaceInstead } from './replacement/replace-instead';
 import { VerifyFirst } from './verification/verify-first';
@@ -32,7 +32,9 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
   const nameOf = useAccountNames();
   const over = literal(nameOf(request?.over ?? ''));
   const sent =
-    request === null ? '' : [request.subject.join('.'), request.body].filter((part) => part !== '').join('\n');
+    request === null || plan.detour !== undefined
+      ? ''
+      : [request.subject.join('.'), request.body].filter((part) => part !== '').join('\n');
   if (permit.kind === 'refused' && isBlocked(plan))
     return (
       <>
@@ -47,6 +49,7 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
       {plan.risk !== undefined && 'stream' in plan.command && (
         <BackupFirst stream={plan.command.stream} risk={plan.risk} />
       )}
+      {plan.detour !== undefined && <DetourNotice detour={plan.detour} />}
       <ConsequenceTable
         consequences={describeEffect(t, plan, nameOf)}
         lost={effect.kind === 'serverGoes' ? effect.lost : []}

@@ -1,7 +1,7 @@
 import { useState, type ReactNode } from 'react';
 import { CopyRisks, isCrashRisk } from '../domain/actions/preconditions/copy-risk';
 import type { StreamKey } from '../domain/base/ids';
-import { useServers } from '../state/cluster/use-rows';
+import { useCluster, useServers } from '../state/cluster/use-rows';
 import { useStream } from '../state/cluster/use-streams';
 import { useMay } from '../state/sign-in/use-person';
 import { literal } from '../text/literal';
@@ -53,8 +53,10 @@ function Steps({ stream, replicas }: Pick<RepairDialogProps, 'stream' | 'replica
   const mayVerify = useMay('verifyReplicas');
   const row = useStream(stream);
   const servers = useServers().rows;
+  const accounts = useCluster()?.accounts ?? [];
   // Nobody should discard replicas before they know about the second step. Later, that step's own plan tells them.
-  const risk = row && !single ? new CopyRisks(servers).of(row, { kind: 'scale', kept: 1, size: replicas }) : null;
+  const risk =
+    row && !single ? new CopyRisks(servers, accounts).of(row, { kind: 'scale', kept: 1, size: replicas }) : null;
   if (risk !== null && !isCrashRisk(risk)) return <CopyRiskNotice risk={risk} />;
   return (
     <>

@@ -4,19 +4,23 @@ import { rebuildOf } from '../domain/actions/commands/rebuild';
 import { isChanging, isUnderReplicated } from '../domain/actions/preconditions/group';
 import { bucketOf } from '../domain/base/bucket-names';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
+import { realSettingsOf } from '../domain/cluster/model/real-settings';
 import { streamActionHref, streamActions, type StreamActionId } from '../state/actions/asset-actions';
 import { useJob } from '../state/actions/use-job';
 import { useFlows } from '../state/flows';
+import { useMayRun } from '../state/sign-in/use-person';
 import { useClusterKey } from '../state/use-page-search';
 import { paths } from '../text/paths';
-import { ButtonLink } from '../ui/button';
+import { Button, ButtonLink } from '../ui/button';
 import { useTranslation } from '../ui/translate';
 import { ActionMenu, type ActionHandler } from './action-menu';
 import { useOpenCommand } from './open-command';
 import { useReplicaTargets } from './replica-targets';
 
 const BackupDialog = lazy(async () => ({ default: (await import('./client/backup-dialog')).BackupDialog }));
-const SealDialog = lazy(async () => ({ default: (await import('./stream-content/seal-dialog')).SealDialog }));
+const configDialogs = () => import('./stream-content/config-change-dialog');
+const SealDialog = lazy(async () => ({ default: (await configDialogs()).SealDialog }));
+const SetBackDialog = lazy(async () => ({ default: (await configDialogs()).SetBackDialog }));
 
 /** Actions for a stream. Those that do not apply to it are hidden; those that are unavailable now show the reason. */
 export function StreamActions({ stream }: { readonly stream: StreamModel }) {
@@ -25,6 +29,7 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
   const openCommand = useOpenCommand();
   const targets = useReplicaTargets(stream);
   const { key, name, replicas, configuredReplicas: size } = stream;
+  const mayEdit = useMayRun('streamUpdate');
   const backupLabel = useBackupLabel(stream);
   // It stays open when its action no longer applies, so that the outcome can be read.
   const [dialog, setDialog] = useState<ReactNode>(null);
@@ -66,6 +71,11 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
   };
   return (
     <>
+      {mayEdit && realSettingsOf(stream) !== null && (
+        <Button onClick={() => setDialog(<SetBackDialog stream={key} onClose={() => setDialog(null)} />)}>
+          {t('moves:detour.setBack')}
+        </Button>
+      )}
       <BucketLink stream={stream} />
       <ActionMenu
         actions={streamActions.map((action) => ({ ...action, label: t(action.label) }))}

@@ -6,6 +6,7 @@ import { advanceModel, initialModelState, type ModelState } from '../domain/clus
 import { emptyFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory } from '../domain/cluster/inventory/inventory';
+import type { Loss } from '../domain/cluster/losses/loss';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { CommandFactory } from '../engine/deps';
 import { exclusiveRunner } from '../engine/modules/actions/exclusive';
@@ -71,11 +72,13 @@ export async function commandSession(
   await starting;
   const draw = () => (picture = advanceModel(picture, facts, clock.now()));
   draw();
+  const losses: Loss[] = [];
   const commands = createCommands({
     streaming: () => Promise.resolve(null),
     transport,
     clock,
     model: () => draw().model,
+    losses: { report: (loss) => void losses.push(loss), isRequested: () => false },
     isReadOnly: () => isReadOnly,
     permissions: () => permissions,
     account: () => '$SYS',
@@ -135,6 +138,7 @@ export async function commandSession(
     transport,
     commands,
     changes,
+    losses,
     answerWith,
     answerInTurn,
     run,

@@ -27,7 +27,10 @@ export function describeOutcome(t: Translate, outcome: Outcome): { readonly tone
       return { tone: 'ok', text: describeVerified(t, outcome.result, outcome.tookMs) };
     case 'notVerified': {
       const fields = formatList((outcome.fields ?? []).map(literal));
-      return { tone: 'unknown', text: t(`actions:notVerified.${outcome.reason}`, { fields }) };
+      return {
+        tone: outcome.reason === 'dataMissing' ? 'crit' : 'unknown',
+        text: t(`actions:notVerified.${outcome.reason}`, { fields }),
+      };
     }
     case 'failed':
       return { tone: 'crit', text: t('actions:failed', { description: literal(outcome.description) }) };

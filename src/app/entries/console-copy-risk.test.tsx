@@ -2,6 +2,7 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
+import { realSettingsKey } from '../../domain/base/temporary-settings';
 import { openConsole, until } from '../../testing/console';
 import { addStream, generateCluster } from '../../testing/scripted-server/cluster';
 import { writing } from './flows';
@@ -15,13 +16,17 @@ function clusterOf(version: string, retention: string, on = ['n1'], more = {}) {
   return cluster;
 }
 
+const noRoom = { max_msgs_per_subject: 1000 };
+const noSafeWay = 'but cannot here';
+const withLimits = 'sets the retention to Limits, makes the change, and sets it back';
+
 const dialog = () => screen.getByRole('dialog');
 const says = (text: string) => until(() => expect(dialog().textContent).toContain(text));
 const press = async (text: string) => fireEvent.click(await until(() => screen.getByText(text)));
 
 describe('a single move', () => {
-  it('of an R1 stream before 2.15 names the risk, offers a backup and must be confirmed by name', async () => {
-    await openConsole(code, clusterOf('2.14.10', 'limits'), 'streams/APP/A?action=move');
+  it('of an R1 stream before 2.12 names the risk, offers a backup and must be confirmed by name', async () => {
+    await openConsole(code, clusterOf('2.11.17', 'limits'), 'streams/APP/A?action=move');
     await says('can lose all its messages if its server crashes during the move');
     await says('nats backup stream A');
     const confirm = () => within(dialog()).getByText('Move replica off n1').closest('button')!;
@@ -30,9 +35,15 @@ describe('a single move', () => {
     await until(() => expect(confirm().getAttribute('aria-disabled')).not.toBe('true'));
   });
 
-  it('of an interest stream on 2.15 is refused, with the safe way', async () => {
+  it('of an interest stream on 2.15 names its temporary settings, and gives no command to run by hand', async () => {
     await openConsole(code, clusterOf('2.15.3', 'interest'), 'streams/APP/A?action=move');
-    await says('set its retention to Limits');
+    await says(withLimits);
+    expect(dialog().textContent).not.toMatch(/nats stream|EVACUATE/);
+  });
+
+  it('of an interest stream that has no safe way is refused', async () => {
+    await openConsole(code, clusterOf('2.15.3', 'interest', ['n1'], noRoom), 'streams/APP/A?action=move');
+    await says(noSafeWay);
     expect(dialog().textContent).not.toContain('The stream stays available');
   });
 });
@@ -46,7 +57,7 @@ describe('scaling without access to the account, where the plan gives the comman
 
   it('gives no command that would lose messages', async () => {
     await openScaling('2.15.3');
-    await says('set its retention to Limits');
+    await says(noSafeWay);
     expect(dialog().textContent).not.toContain('nats stream edit');
   });
 
@@ -57,15 +68,15 @@ describe('scaling without access to the account, where the plan gives the comman
 });
 
 describe('the editor, which also exports the change for other tools', () => {
-  const warning = 'can lose messages with any tool';
+  const warning = 'Another tool can lose messages';
   const exported = () => screen.getByTestId('wizard-export').textContent;
 
   it.each([
-    ['2.15.3', 'set its retention to Limits', true],
+    ['2.15.3', withLimits, true],
     ['2.11.17', 'crashes before the new replicas are in sync', true],
     ['2.14.10', 'Apply to A', false],
   ])('on %s warns there if scaling an interest stream to R3 can lose messages', async (version, planned, warns) => {
-    await openConsole(code, clusterOf(version, 'interest'), 'streams/APP/A/edit');
+    await openConsole(code, clusterOf(version, 'interest', ['n1'], { duplicate_window: 120e9 }), 'streams/APP/A/edit');
     fireEvent.change(await until(() => screen.getByLabelText(/^Replicas/)), { target: { value: '3' } });
     await press('Next: Review');
     await until(() => expect(document.body.textContent).toContain(planned));
@@ -75,20 +86,20 @@ describe('the editor, which also exports the change for other tools', () => {
 });
 
 describe.each([
-  ['2.15.3', 'interest', 'set its retention to Limits'],
-  ['2.14.10', 'limits', 'move it from its own page'],
-])('on %s, R1 streams with %s retention', (version, retention, advice) => {
+  ['2.15.3', 'interest', noSafeWay],
+  ['2.11.17', 'limits', 'move it from its own page'],
+])('on %s, R1 streams with %s retention and no safe way', (version, retention, advice) => {
   const leftOut = '3 streams are left out, because moving them could lose messages';
 
   it('are left out of spreading', async () => {
-    await openConsole(code, clusterOf(version, retention), 'servers');
+    await openConsole(code, clusterOf(version, retention, ['n1'], noRoom), 'servers');
     await press('Spread replicas…');
     for (const text of ['No safe move', leftOut, 'APP/A', advice]) await says(text);
     expect(dialog().textContent).not.toContain('tags, zones or limits');
   });
 
   it('are left out of an evacuation', async () => {
-    const cluster = clusterOf(version, retention);
+    const cluster = clusterOf(version, retention, ['n1'], noRoom);
     addStream(cluster, 'APP', 'MOVABLE', ['n1', 'n2', 'n3']);
     await openConsole(code, cluster, 'servers/n1/maintenance?mode=offline');
     await press('Evacuate…');
@@ -97,7 +108,7 @@ describe.each([
   });
 
   it('are left out of a bulk move', async () => {
-    await openConsole(code, clusterOf(version, retention), 'streams');
+    await openConsole(code, clusterOf(version, retention, ['n1'], noRoom), 'streams');
     fireEvent.click(await until(() => within(screen.getAllByTestId('stream-row')[0]!).getByRole('checkbox')));
     // jsdom has no popovers.
     const menu = await until(() => within(screen.getByTestId('selection')).getByRole('menu', { hidden: true }));
@@ -109,13 +120,30 @@ describe.each([
   });
 });
 
+it('spreading names the streams that get temporary settings', async () => {
+  await openConsole(code, clusterOf('2.14.10', 'limits'), 'servers');
+  await press('Spread replicas…');
+  for (const text of ['2 streams get temporary settings', 'adds a second replica']) await says(text);
+});
+
+it('the page of a stream with temporary settings offers to set them back', async () => {
+  const metadata = { [realSettingsKey]: '{"retention":"interest","discard":"old"}' };
+  await openConsole(code, clusterOf('2.15.3', 'limits', ['n1'], { metadata }), 'streams/APP/A');
+  await press('Set back temporary settings…');
+  for (const text of ['retention', 'interest']) await says(text);
+});
+
 describe('a repair, which scales to R1 and back', () => {
   const openRepair = (version: string) =>
-    openConsole(code, clusterOf(version, 'interest', ['n1', 'n2'], { num_replicas: 3 }), 'streams/APP/A?action=repair');
+    openConsole(
+      code,
+      clusterOf(version, 'interest', ['n1', 'n2'], { num_replicas: 3, ...noRoom }),
+      'streams/APP/A?action=repair',
+    );
 
   it('does not begin if its second step would be refused', async () => {
     await openRepair('2.15.3');
-    await says('set its retention to Limits');
+    await says(noSafeWay);
     expect(dialog().textContent).not.toContain('Step 1');
   });
 

@@ -137,7 +137,7 @@ function titleOf(t: Translate, task: RunTask): string {
 function describeProgress(t: Translate, { task, progress: { done, of } }: Run): string {
   if (task.kind === 'maintenance') return t('runs:stepsSeen', { done, of });
   if (task.kind === 'streamingMove' || task.kind === 'publishMany') return t('runs:messages', { done, of });
-  const format = 'stream' in task ? formatBytes : formatCount;
+  const format = 'stream' in task && task.kind !== 'peerChange' ? formatBytes : formatCount;
   return t('runs:progress', { done: format(done), of: format(Math.max(of, done)) });
 }
 

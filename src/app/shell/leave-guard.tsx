@@ -31,6 +31,7 @@ function useRunsAsWork() {
   useEffect(() => {
     const active = runs.filter((run) => isDriven && phaseOfRun(run) === 'active');
     const ends = active.flatMap(({ task }) => {
+      if (task.kind === 'peerChange') return beginWork({ kind: 'streams', name: '', account: null });
       if ('stream' in task || task.kind === 'maintenance') return [];
       const account = 'choices' in task ? task.choices.account : null;
       return beginWork({

@@ -70,10 +70,11 @@ export class StreamRounds implements StreamSource {
 
   async fresh(priority: Priority, scope: FreshScope): Promise<ReadonlySet<ServerName>> {
     const { budget, lookups } = this.#deps;
-    const { account, consumer, withAllConsumers } = scope;
+    const { account, consumer, consumersOf, withAllConsumers } = scope;
     const isSmall = this.#sizes.isSmall(account);
     if (!isSmall && (consumer !== undefined || withAllConsumers)) {
-      const cost = consumer === undefined ? null : await lookups.read(consumerPlace(consumer));
+      const part = consumer === undefined ? consumersOf && { stream: consumersOf } : consumerPlace(consumer);
+      const cost = part ? await lookups.read(part) : null;
       budget.charge(cost ?? (await this.#whole.read(priority, account)));
     }
     const result = await this.#account(priority, account, this.#depthOf(account, true), true);

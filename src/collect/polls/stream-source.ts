@@ -34,6 +34,8 @@ export interface FreshScope {
   readonly stream?: StreamName;
   readonly consumer?: ConsumerKey;
   readonly withAllConsumers?: true;
+  /** Limits `withAllConsumers` to one stream, where that is possible. */
+  readonly consumersOf?: StreamKey;
 }
 
 /** Where streams and consumers are read. */

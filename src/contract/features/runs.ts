@@ -28,6 +28,7 @@ export const controlNeeds: Readonly<Record<RunTask['kind'], Need>> = {
   streamPeerRemove: runs('streamPeerRemove'),
   streamMove: runs('streamMove'),
   spread: runs('streamMove'),
+  peerChange: runs('streamScale'),
   streamPurge: runs('streamPurge'),
   streamDelete: runs('streamDelete'),
   leaders: (rights) => allows(ofCluster('operator', 'stepdown'), rights),

@@ -44,6 +44,8 @@ export type RunTask =
       readonly search: Readonly<Record<string, string>>;
     }
   | { readonly kind: 'streamingMove'; readonly choices: MoveChoices }
+  /** One change of a stream's peers that has outlasted its action. */
+  | { readonly kind: 'peerChange'; readonly stream: StreamKey }
   /** A job ends with its page, which holds its file or its messages. */
   | { readonly kind: Exclude<JobRequest['kind'], 'keys'>; readonly stream: StreamKey };
 

@@ -14,6 +14,7 @@ import { Dialog } from '../../ui/dialog';
 import { Select, TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
+import { StreamsOnDetour } from '../copy-risk-notices';
 import { GuardedButton } from '../guard/guarded-button';
 import { ReplaceInstead } from '../replacement/replace-instead';
 import { RunNotice } from '../run-notice';
@@ -148,6 +149,11 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
           <ReplaceInstead server={action.server} />
         )}
         {isReady && [...consequences, t('bulk:how')].map((sentence) => <p key={sentence}>{sentence}</p>)}
+        {isReady && (
+          <StreamsOnDetour
+            streams={allowed.flatMap(({ stream, plan: { detour } }) => (detour ? { stream, detour } : []))}
+          />
+        )}
         {isReady && <VerifyFirst plans={allowed.map(({ plan }) => plan)} />}
         {isReady && wanted !== null && (
           <TextField

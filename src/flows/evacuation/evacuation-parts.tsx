@@ -5,7 +5,7 @@ import type {
   EvacuationRun,
 } from '../../domain/actions/evacuation/evacuation';
 import { maxConcurrentMoves } from '../../domain/actions/evacuation/next-step';
-import { streamsAtRisk } from '../../domain/actions/evacuation/plan';
+import { streamsAtRisk, streamsOnDetour } from '../../domain/actions/evacuation/plan';
 import { evacuateSince } from '../../domain/actions/preconditions/min-versions';
 import type { ServerName } from '../../domain/base/ids';
 import { isAtLeast } from '../../domain/base/version';
@@ -16,7 +16,7 @@ import { Notice } from '../../ui/notice';
 import { Segmented } from '../../ui/segmented';
 import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
-import { StreamsAtRisk } from '../copy-risk-notices';
+import { StreamsAtRisk, StreamsOnDetour } from '../copy-risk-notices';
 import { countByPhase, describeEvacuationAlarm, describeRemaining } from './evacuation-text';
 
 interface KnownProps {
@@ -85,6 +85,7 @@ export function Progress({ known: { rows }, run }: KnownProps) {
           {describeEvacuationAlarm(t, run.state.alarm, nameOf)}
         </Notice>
       )}
+      <StreamsOnDetour streams={streamsOnDetour(rows)} />
       <StreamsAtRisk streams={atRisk} />
       {homeless > 0 && (
         <Notice tone="warn" title={t('evacuate:blocked', { count: homeless })}>
@@ -106,7 +107,7 @@ interface BeforeStartProps {
 /** Explains what will be done and offers the choice of pace. */
 export function BeforeStart({ server, cluster, known: { rows, verdict }, pace, onPace }: BeforeStartProps) {
   const { t } = useTranslation();
-  const fits = rows.length > 0 && rows.every(({ phase }) => phase.kind === 'waits');
+  const fits = rows.length > 0 && rows.every(({ phase, detour }) => phase.kind === 'waits' && detour === undefined);
   const offersAll =
     fits &&
     cluster.servers.every(

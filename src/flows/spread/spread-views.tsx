@@ -13,12 +13,12 @@ import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';
 import { stepStatus } from '../../widgets/step-status';
 import { StreamPath } from '../bulk/bulk-rows';
-import { StreamsAtRisk } from '../copy-risk-notices';
+import { StreamsAtRisk, StreamsOnDetour } from '../copy-risk-notices';
 
 const row = 'flex flex-wrap items-baseline justify-between gap-x-3 border-t border-line py-1.5';
 
 export function SpreadPlanView({ plan }: { readonly plan: SpreadPlan }) {
-  const { moves, before, after, isEven, unfit, atRisk } = plan;
+  const { moves, before, after, isEven, unfit, atRisk, detours } = plan;
   const { t } = useTranslation();
   const count = moves.length;
   const bytes = formatBytes(moves.reduce((sum, { stream }) => sum + bytesOfReplica(stream), 0));
@@ -51,6 +51,7 @@ export function SpreadPlanView({ plan }: { readonly plan: SpreadPlan }) {
           {note}
         </p>
       ))}
+      <StreamsOnDetour streams={detours} />
       {(count > 0 || !isEven) && <StreamsAtRisk streams={atRisk} />}
       {count > 0 && (
         <details>

@@ -94,6 +94,8 @@ function messageOf({ code, values }: Pick<Finding, 'code' | 'values'>, part: key
   if ((code === 'storageFull' || code === 'memoryStoreFull') && 'isRejecting' in values && part === 'title')
     return `findings-servers:${code}.rejecting`;
   if (part === 'evidence' && 'verifiedAt' in values) return 'verify:evidence';
+  if (part === 'evidence' && code === 'lostInMove' && 'consumers' in values)
+    return 'findings-replicas:lostInMove.consumers';
   if (part === 'evidence' && (code === 'metaNoQuorum' || code === 'metaOneShort') && isEmptyList(values['servers']))
     return 'findings-meta:missingUnnamed';
   if (isIn(serverCodes, code)) return `findings-servers:${code}.${part}`;

@@ -6,6 +6,7 @@ import type { EvacuationCluster } from '../evacuation/evacuation';
 import { isFullyReplicated } from '../evacuation/plan';
 import { ReplicaPlacer } from '../evacuation/replica-placer';
 import { CopyRisks, moveOfOne, type StreamAtRisk } from '../preconditions/copy-risk';
+import type { StreamOnDetour } from '../preconditions/detour';
 import { leaderOf, peersOf } from '../preconditions/group';
 
 export interface ReplicaMove {
@@ -30,6 +31,8 @@ export interface SpreadPlan {
   readonly unfit: number;
   /** Streams that are left out, because moving them could lose messages. */
   readonly atRisk: readonly StreamAtRisk[];
+  /** Streams that get temporary settings while they move. */
+  readonly detours: readonly StreamOnDetour[];
 }
 
 /** Per plan. Further moves are planned afterwards, from fresh data. */
@@ -43,9 +46,13 @@ export const bytesOfReplica = ({ state }: StreamModel) => approximate(state?.byt
  * Evens out the replicas within each cluster. Each move takes one from the fullest server that can give one, to a server
  * with at least two fewer. Which stream moves is chosen so that the bytes even out too.
  */
-export function planSpread({ servers, streams }: Pick<EvacuationCluster, 'servers' | 'streams'>): SpreadPlan {
+export function planSpread({
+  servers,
+  streams,
+  accounts,
+}: Pick<EvacuationCluster, 'servers' | 'streams' | 'accounts'>): SpreadPlan {
   const peers = servers.filter(takesReplicas);
-  const risks = new CopyRisks(servers);
+  const risks = new CopyRisks(servers, accounts);
   const inSync = streams
     .filter(isFullyReplicated)
     .map((stream) => ({ stream, risk: risks.of(stream, moveOfOne(stream)) }));
@@ -59,7 +66,11 @@ export function planSpread({ servers, streams }: Pick<EvacuationCluster, 'server
     moves.push(move);
   }
   const isEven = peers.every((server) => draft.surplusOf(server).replicas < 2);
-  return { moves, before, after: draft.loads, isEven, unfit: streams.length - inSync.length, atRisk };
+  const detours = moves.flatMap(({ stream }) => {
+    const detour = risks.detourFor(stream, moveOfOne(stream));
+    return detour === null ? [] : [{ stream, detour }];
+  });
+  return { moves, before, after: draft.loads, isEven, unfit: streams.length - inSync.length, atRisk, detours };
 }
 
 export function replicaLoads({

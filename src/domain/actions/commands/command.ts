@@ -14,6 +14,7 @@ import type { Removal } from '../../base/removal';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConnectionFacts } from '../../replies/servers';
+import type { Detour } from '../preconditions/detour';
 import type { AssetCommand, AssetEffect } from './asset-commands';
 import type { CrashRisk, RefusalReason } from './refusal';
 
@@ -223,6 +224,8 @@ export interface Plan {
   readonly isByLeader?: true;
   /** The person who confirms the plan accepts this risk. A run does not take it. */
   readonly risk?: CrashRisk;
+  /** The change is made safe by temporary settings. Its request is then one of several, and must not be sent alone. */
+  readonly detour?: Detour;
   /** Set if the audit stream is required, and is not expected to store the entry. */
   readonly auditOutage?: AuditOutage;
 }
@@ -319,6 +322,12 @@ export type NotVerifiedReason =
   | 'otherChange'
   /** The asset exists but differs from the request: older servers silently drop unknown fields. */
   | 'fieldsDropped'
+  /** After a change of peers, a replica lacks messages or a consumer has lost its position. */
+  | 'dataMissing'
+  /** After a change of peers, a replica or a consumer could not be compared with what the stream was. */
+  | 'dataUnread'
+  /** The stream still has the temporary settings of a detour. */
+  | 'settingsLeft'
   /** A restored stream contains less than its backup. */
   | 'holdsLess';
 

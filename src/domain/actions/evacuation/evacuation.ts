@@ -10,6 +10,7 @@ import type {
 import type { DesiredFacts } from '../../replies/raft';
 import type { Outcome } from '../commands/command';
 import type { CopyRisk } from '../preconditions/copy-risk';
+import type { Detour } from '../preconditions/detour';
 
 /** The rows that an evacuation is planned from. Available to pages as well as the engine. */
 export interface EvacuationCluster {
@@ -60,6 +61,8 @@ export type EvacuationPhase =
 
 /** One stream of an evacuation. */
 export interface EvacuationRow {
+  /** Set while it waits, if it needs temporary settings to move safely. */
+  readonly detour?: Detour;
   readonly stream: StreamModel;
   readonly phase: EvacuationPhase;
   /** The server is the stream's leader. */

@@ -37,7 +37,7 @@ export function nextStep(cluster: EvacuationCluster, { rows }: Evacuation, run: 
   }
   const waiting = rows.filter(({ phase }) => phase.kind === 'waits');
   const ready = waiting.filter(({ phase }) => phase.kind === 'waits' && phase.why === 'turn');
-  const canAll = rows.every(({ phase }) => phase.kind === 'waits' || phase.kind === 'gone');
+  const canAll = rows.every(({ phase, detour }) => (phase.kind === 'waits' && !detour) || phase.kind === 'gone');
   if (run.pace === 'allAtOnce' && !run.askedAll && canAll && waiting.length > 0)
     return busy === 0 && ready.length === waiting.length ? { kind: 'moveAll' } : { kind: 'wait' };
   const free = maxConcurrentMoves - busy;

@@ -1,7 +1,9 @@
 import { approximate } from '../../base/count';
 import type { DomainName, ServerName } from '../../base/ids';
 import type { ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
+import type { Outcome } from '../commands/command';
 import { CopyRisks, isCopyRisk, moveOfOne, type StreamAtRisk } from '../preconditions/copy-risk';
+import type { StreamOnDetour } from '../preconditions/detour';
 import { isChanging, isInSync, leaderOf } from '../preconditions/group';
 import type {
   CatchUpProgress,
@@ -26,13 +28,13 @@ export function evacuation(
 ): Evacuation {
   const began = new Set(run?.streams);
   const placer = new ReplicaPlacer(cluster.servers);
-  const risks = new CopyRisks(cluster.servers);
+  const risks = new CopyRisks(cluster.servers, cluster.accounts);
   const rows: EvacuationRow[] = [];
   for (const stream of cluster.streams) {
     if (stream.domain !== domain) continue;
     const replica = replicaOn(stream, server);
     if (replica) rows.push(rowHere(stream, server, run, { placer, risks }));
-    else if (began.has(stream.key)) rows.push({ stream, phase: phaseGone(stream), leads: false, candidates: [] });
+    else if (began.has(stream.key)) rows.push({ stream, phase: phaseGone(stream, run), leads: false, candidates: [] });
   }
   return { rows, verdict: evacuationVerdict(cluster, server, rows) };
 }
@@ -42,6 +44,11 @@ export function streamsAtRisk(rows: readonly EvacuationRow[]): readonly StreamAt
   return rows.flatMap(({ stream, phase }) =>
     phase.kind === 'stays' && isCopyRisk(phase.why.kind) ? [{ stream, risk: phase.why.kind }] : [],
   );
+}
+
+/** The streams that will get temporary settings while they move. */
+export function streamsOnDetour(rows: readonly EvacuationRow[]): readonly StreamOnDetour[] {
+  return rows.flatMap(({ stream, detour }) => (detour === undefined ? [] : [{ stream, detour }]));
 }
 
 function replicaOn({ replicas }: StreamModel, server: ServerName): ReplicaModel | undefined {
@@ -71,8 +78,13 @@ function rowHere(
     return { stream, leads, candidates: [], phase: { kind: 'stays', why: { kind: risk } } };
   const candidates = placer.place(stream, server);
   const failed = run?.failed.find(({ stream: key }) => key === stream.key);
+  const refusal = failed?.outcome.kind === 'aborted' ? failed.outcome.reason : '';
+  if (isCopyRisk(refusal)) return { stream, leads, candidates: [], phase: { kind: 'stays', why: { kind: refusal } } };
   if (failed) return { stream, leads, candidates, phase: { kind: 'failed', outcome: failed.outcome } };
-  if (candidates.length > 0) return { stream, leads, candidates, phase: { kind: 'waits', why: readinessOf(stream) } };
+  if (candidates.length > 0) {
+    const detour = risks.detourFor(stream, moveOfOne(stream));
+    return { stream, leads, candidates, phase: { kind: 'waits', why: readinessOf(stream) }, ...(detour && { detour }) };
+  }
   if (stream.config === null) return { stream, leads, candidates, phase: { kind: 'waits', why: 'unread' } };
   return { stream, leads, candidates, phase: { kind: 'stays', why: placer.stay(stream, server) } };
 }
@@ -100,10 +112,19 @@ export function isFullyReplicated(stream: StreamModel): boolean {
   return stream.health !== 'reduced' && !isChanging(stream) && readinessOf(stream) === 'turn';
 }
 
-function phaseGone(stream: StreamModel): EvacuationPhase {
+/** A move that the run still follows has yet to be compared, or to get its settings back. */
+function phaseGone(stream: StreamModel, run: EvacuationRun | null): EvacuationPhase {
+  const failed = run?.failed.find(({ stream: key }) => key === stream.key);
+  if (failed && isAboutData(failed.outcome)) return { kind: 'failed', outcome: failed.outcome };
   const all = stream.configuredReplicas === null || stream.replicas.length >= stream.configuredReplicas;
-  if (all && !isChanging(stream) && stream.replicas.every(isCaughtUp)) return { kind: 'gone' };
+  if (all && run?.sent.includes(stream.key) !== true && !isChanging(stream) && stream.replicas.every(isCaughtUp))
+    return { kind: 'gone' };
   return { kind: 'fills', filling: catchUpProgressOf(stream, null) };
+}
+
+/** The replica has left the server, but the move must not be shown as done. */
+function isAboutData(outcome: Outcome): boolean {
+  return outcome.kind === 'notVerified' && ['dataMissing', 'dataUnread', 'settingsLeft'].includes(outcome.reason);
 }
 
 /** On a busy stream a replica always lags slightly; less than a second of writes is ignored. */

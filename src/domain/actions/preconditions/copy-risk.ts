@@ -6,16 +6,20 @@
  * never have to rely on a replica that is still empty. That holds when one replica of an R3 stream moves, or when R3
  * becomes R5. It does not hold when an R1 or R2 stream moves, or when R1 becomes R3.
  */
-import type { DomainName } from '../../base/ids';
+import type { AccountId, DomainName } from '../../base/ids';
 import { isAtLeast, parseVersion, type Version } from '../../base/version';
-import type { ClusterModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import type { AccountModel, ClusterModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isResponding } from '../../cluster/model/presence';
 import { quorumOf } from '../../cluster/raft/quorum';
 import type { Plan } from '../commands/command';
 import type { CrashRisk } from '../commands/refusal';
+import { hasRoomForLimitsRetention, takesTemporarySettings, type Detour } from './detour';
 import { crashSafeMoveSince, durableMoveSince, emptyVoteIgnoredSince, interestCopyFaultSince } from './min-versions';
 
-/** A run leaves out a stream with any of these. A single action is refused, unless it is a {@link CrashRisk}. */
+/**
+ * Unless a {@link Detour} avoids it, a run leaves out a stream with any of these, and a single action is refused or, for
+ * a {@link CrashRisk}, names it.
+ */
 export type CopyRisk = (typeof copyRisks)[number];
 const copyRisks = ['interestAtRisk', 'onlyCopyAtRisk', 'crashDuringMove', 'crashDuringScaling'] as const;
 
@@ -39,27 +43,88 @@ export interface PeerChange {
   readonly size: number;
   /** The same request turns Interest retention on or off. */
   readonly switchesInterest?: boolean;
+  /** The same request changes other settings than the replicas and the placement. */
+  readonly changesMore?: boolean;
+  /** Any other server will do for this move, and the stream's consumers would get a second replica with it. */
+  readonly takesSecondReplica?: boolean;
 }
 
 export function moveOfOne({ replicas, configuredReplicas }: StreamModel): PeerChange {
-  return { kind: 'move', kept: replicas.length - 1, size: configuredReplicas ?? replicas.length };
+  return {
+    kind: 'move',
+    kept: replicas.length - 1,
+    size: configuredReplicas ?? replicas.length,
+    takesSecondReplica: true,
+  };
 }
 
 export function scaling({ replicas }: StreamModel, size: number): PeerChange {
   return { kind: 'scale', kept: Math.min(replicas.length, size), size };
 }
 
+export interface FieldChange {
+  /** As the servers name it. */
+  readonly field: string;
+  /** `null`: it is removed. */
+  readonly after: unknown;
+}
+
+/**
+ * What an edit does to the peers; `null` if nothing. For a new placement the servers choose all peers again, so none is
+ * sure to stay. Removing a placement moves none.
+ */
+export function editing(stream: StreamModel, changes: readonly FieldChange[], size: number): PeerChange | null {
+  const [replicas, placement, retention] = ['num_replicas', 'placement', 'retention'].map((name) =>
+    changes.find(({ field }) => field === name),
+  );
+  if (replicas === undefined && placement === undefined) return null;
+  const isMove = replicas === undefined && placement?.after !== null;
+  return {
+    ...(isMove ? { kind: 'move', kept: 0, size } : scaling(stream, size)),
+    // The retention can only be changed between Limits and Interest.
+    switchesInterest: retention !== undefined,
+    changesMore: changes.some((change) => change !== replicas && change !== placement),
+  };
+}
+
 /** Judges changes of peers by the versions of the servers, which it reads once for any number of streams. */
 export class CopyRisks {
   readonly #versions = new Map<DomainName, Set<string | null>>();
+  /** The accounts whose streams Conclave can edit. */
+  readonly #editable = new Set<AccountId>();
 
-  constructor(servers: Iterable<ServerModel>) {
+  constructor(servers: Iterable<ServerModel>, accounts: Iterable<Pick<AccountModel, 'id' | 'access'>>) {
+    for (const { id, access } of accounts) if (access === 'prefix' || access === 'connection') this.#editable.add(id);
     for (const { domain, version, presence, jetstream, isByLeaders } of servers)
       if (isResponding(presence) && jetstream !== false && !isByLeaders)
         this.#versions.set(domain, (this.#versions.get(domain) ?? new Set()).add(knownVersion(version)));
   }
 
-  of({ domain, config }: StreamModel, { kind, kept, size, switchesInterest = false }: PeerChange): CopyRisk | null {
+  /** The risk that remains after any detour. */
+  of(stream: StreamModel, change: PeerChange): CopyRisk | null {
+    return this.detourFor(stream, change) === null ? this.ofOneRequest(stream, change) : null;
+  }
+
+  /** `null`: the change needs none, or has none. */
+  detourFor(stream: StreamModel, change: PeerChange): Detour | null {
+    const risk = this.ofOneRequest(stream, change);
+    if (risk === null || change.changesMore) return null;
+    if (!this.#editable.has(stream.account) || !takesTemporarySettings(stream)) return null;
+    if (risk === 'interestAtRisk') {
+      const asLimits = { ...stream, config: stream.config && { ...stream.config, retention: 'limits' as const } };
+      return hasRoomForLimitsRetention(stream) && this.ofOneRequest(asLimits, change) === null
+        ? 'limitsRetention'
+        : null;
+    }
+    const canScale = this.ofOneRequest(stream, scaling(stream, 2)) === null;
+    return risk === 'crashDuringMove' && change.takesSecondReplica && canScale ? 'secondReplica' : null;
+  }
+
+  /** The risk of making the change with one request, as other tools do. */
+  ofOneRequest(
+    { domain, config }: StreamModel,
+    { kind, kept, size, switchesInterest = false }: PeerChange,
+  ): CopyRisk | null {
     if (kept >= quorumOf(size)) return null;
     // Any server of the domain may get the replica or lead the meta group. An unknown version may have any fault.
     const versions = [...(this.#versions.get(domain) ?? [null])];
@@ -78,11 +143,15 @@ function knownVersion(text: string | null): string | null {
   return text !== null && parseVersion(text) !== null ? text : null;
 }
 
-/** Refuses the plan for this change if it is unsafe, or adds the risk that a person has to accept. */
+/** If this change is unsafe, adds a detour to its plan, or the risk that a person has to accept, or refuses it. */
 export function withCopyRisk(plan: Plan, model: ClusterModel, stream: StreamModel, change: PeerChange): Plan {
   // Without access to the account, the plan still gives a person the command to run by hand.
   if (plan.permit.kind === 'refused' && plan.permit.reason !== 'noAccess') return plan;
-  const risk = stream.config === null ? 'configUnread' : new CopyRisks(model.servers.values()).of(stream, change);
+  const risks = new CopyRisks(model.servers.values(), model.accounts.values());
+  const detour = risks.detourFor(stream, change);
+  // No single command is safe to run by hand.
+  if (detour !== null) return { ...plan, detour, cli: '', olderCli: '' };
+  const risk = stream.config === null ? 'configUnread' : risks.of(stream, change);
   if (risk === null) return plan;
   if (isCrashRisk(risk)) return { ...plan, risk };
   return { ...plan, permit: { kind: 'refused', reason: risk } };

@@ -1,6 +1,7 @@
 import type { ServerName } from '../../base/ids';
 import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
+import { isEmptyReplica } from '../../cluster/raft/store-status';
 import { isTooOld, type PermitContext, type Verification } from '../commands/action';
 import type { PlanBasis, VerifiedResult } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
@@ -34,7 +35,7 @@ export function successors({ replicas }: ReplicatedAsset): readonly ServerName[]
   return replicas.flatMap(({ server, role, presence, contact, store }) => {
     if (server === null || role !== 'follower' || !isInService(presence)) return [];
     if (contact.kind !== 'fresh' && contact.kind !== 'late') return [];
-    return store.kind === 'behind' && store.catchUp !== null ? [] : [server];
+    return isEmptyReplica(store) || (store.kind === 'behind' && store.catchUp !== null) ? [] : [server];
   });
 }
 
@@ -91,12 +92,12 @@ export function isUnderReplicated({ group, replicas, configuredReplicas }: Strea
   );
 }
 
-/** Checks that `gone` has left the group and that all configured replicas exist, respond and are in sync. */
+/** Checks that `gone` has left the group and that all configured replicas exist, respond and are copied. */
 export function verifyReplicas(stream: StreamModel | undefined, gone: ServerName): Verification {
   if (!stream) return { kind: 'open', reason: 'timeout' };
   const peers = peersOf(stream);
   const allInSync =
-    stream.configuredReplicas !== null && peers.length === stream.configuredReplicas && stream.replicas.every(isInSync);
+    stream.configuredReplicas !== null && peers.length === stream.configuredReplicas && stream.replicas.every(isCopied);
   if (!peers.includes(gone) && !isChanging(stream) && allInSync) {
     const result: VerifiedResult = { kind: 'copies', members: peers };
     return { kind: 'done', result };
@@ -109,6 +110,16 @@ export function verifyReplicas(stream: StreamModel | undefined, gone: ServerName
 /** The replica is in service and has everything that its leader has. The `current` flag does not guarantee that. */
 export function isInSync({ presence, store }: ReplicaModel): boolean {
   return isInService(presence) && (store.kind === 'leader' || store.kind === 'complete');
+}
+
+/** The replica fetches nothing more from its leader. Only comparing their data shows whether it has everything. */
+export function isCopied(replica: ReplicaModel): boolean {
+  return isInSync(replica) || (isInService(replica.presence) && isEmptyReplica(replica.store));
+}
+
+/** The stream has a leader, and no replica is being added, removed or copied. */
+export function isAtRest(stream: StreamModel): boolean {
+  return leaderOf(stream) !== null && !isChanging(stream) && stream.replicas.every(isCopied);
 }
 
 function isRead(model: ClusterModel, context: PermitContext): boolean {

@@ -141,7 +141,7 @@ describe('the editor', () => {
   ] as const)('does not change the retention from %s to %s and scale in one request', (retention, after) => {
     const model = cluster('2.15.3', retention, 1);
     expect(edit(model, { retention: after })).toBe('safe');
-    expect(edit(model, { retention: after }, 3)).toBe('refused: interestAtRisk');
+    expect(edit(model, { retention: after, num_replicas: '3' }, 3)).toBe('refused: interestAtRisk');
   });
 
   it('does not change the retention back while replicas are still being copied', () => {

@@ -13,7 +13,8 @@ import type { Command, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 import { evacuationClusterOf } from '../evacuation/evacuation';
 import { alarmIn } from '../evacuation/next-step';
-import { evacuation, streamsAtRisk } from '../evacuation/plan';
+import { evacuation } from '../evacuation/plan';
+import { CopyRisks, moveOfOne } from '../preconditions/copy-risk';
 import { isChanging, peersOf } from '../preconditions/group';
 import { evacuateSince } from '../preconditions/min-versions';
 
@@ -72,8 +73,10 @@ function refusal(model: ClusterModel, command: ServerEvacuate, context: PermitCo
   const leaving = [...model.streams.values()].filter((stream) => peersOf(stream).includes(name));
   if (leaving.some((stream) => hasDamagedLeader(context.comparisons, stream))) return 'leaderDamaged';
   const rows = rowsOf(model, command);
-  const [unsafe] = streamsAtRisk(rows);
-  if (unsafe !== undefined) return unsafe.risk;
+  // One request for the whole server takes no detour.
+  const risks = new CopyRisks(model.servers.values(), []);
+  const [risk] = rows.flatMap(({ stream }) => risks.ofOneRequest(stream, moveOfOne(stream)) ?? []);
+  if (risk !== undefined) return risk;
   const phases = rows.map(({ phase }) => phase);
   // The server has more streams than have been loaded.
   if (server.totals === null || server.totals.streams > phases.length) return 'dataTooOld';

@@ -143,7 +143,8 @@ describe('updating a stream', () => {
 
 describe('changing the placement of an R1 stream', () => {
   it('is a move, and is refused while a server could lose the stream afterwards', () => {
-    const held = streamHeld({ moves: true, replicas: 1, replicasNow: 1 });
+    const changes = [{ field: 'placement', before: null, after: '{"tags":["ssd"]}', isFinal: false }];
+    const held = streamHeld({ moves: true, replicas: 1, replicasNow: 1, changes });
     const permitOf = (version: string) => {
       const single = three.changeServer('n2', { version }).withStream('S', ['n1'], { config: true });
       return planCommand(modelOf(single.poll(0), 200), update, { ...context, preflight: held }).permit;

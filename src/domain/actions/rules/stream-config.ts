@@ -1,6 +1,6 @@
 import { streamKey, streamName, type StreamKey } from '../../base/ids';
 import { isSystemMade } from '../../base/system-streams';
-import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import type { ConfigComparison } from '../../config/schema/compare-config';
 import { commonRefusal, type Action, type PermitContext, type Verification } from '../commands/action';
@@ -8,8 +8,8 @@ import type { Command, Effect } from '../commands/command';
 import { nameInConfig } from '../commands/config-name';
 import { noPreflightResult, type PreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
-import { scaling, withCopyRisk, type PeerChange } from '../preconditions/copy-risk';
-import { basisOf, isChanging, isInSync, peersOf } from '../preconditions/group';
+import { editing, withCopyRisk } from '../preconditions/copy-risk';
+import { basisOf, isChanging, isCopied, peersOf } from '../preconditions/group';
 import { administrationRefusal } from './administration';
 import { assetPlan, configRefusal, type AssetParts } from './asset';
 import { forwardsToServers } from './forwarding';
@@ -55,7 +55,8 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
         comparison?.body == null ? null : { tokens: ['STREAM', 'UPDATE', stream?.name ?? ''], body: comparison.body },
       cli: comparison?.cli ?? '',
     });
-    return stream && comparison?.moves ? withCopyRisk(plan, model, stream, peerChangeOf(stream, comparison)) : plan;
+    const change = stream && comparison?.moves && editing(stream, comparison.changes, comparison.replicas);
+    return change ? withCopyRisk(plan, model, stream, change) : plan;
   },
   verdict: (model, { basis, effect }, { stream: key }, preflight): Verification => {
     const verdict = verifyConfig(preflight, basis.asked);
@@ -67,7 +68,7 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
     const peers = peersOf(stream);
     const copied =
       stream.configuredReplicas === replicas && peers.length === replicas && stream.replicas.length === replicas;
-    if (!copied || isChanging(stream) || !stream.replicas.every(isInSync)) return { kind: 'open', reason: 'running' };
+    if (!copied || isChanging(stream) || !stream.replicas.every(isCopied)) return { kind: 'open', reason: 'running' };
     return verdict;
   },
 };
@@ -173,15 +174,6 @@ function updateRefusal(
   if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
   if (comparison.replicas === comparison.replicasNow) return null;
   return replicasRefusal(model, stream, comparison.replicasNow, comparison.replicas);
-}
-
-/** For a new placement the servers choose all peers again, so none is sure to stay. Removing a placement moves none. */
-function peerChangeOf(stream: StreamModel, comparison: ConfigComparison): PeerChange {
-  const { changes, replicas: size, replicasNow } = comparison;
-  const removesPlacement = changes.some(({ field, after }) => field === 'placement' && after === null);
-  const isMove = size === replicasNow && !removesPlacement;
-  const change: PeerChange = isMove ? { kind: 'move', kept: 0, size } : scaling(stream, size);
-  return { ...change, switchesInterest: switchesInterest(comparison) };
 }
 
 /** The retention can only be changed between Limits and Interest. */

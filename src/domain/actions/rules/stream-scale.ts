@@ -8,7 +8,7 @@ import type { Command, Effect, GroupSize, Plan } from '../commands/command';
 import { noPreflight, noPreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { scaling, withCopyRisk } from '../preconditions/copy-risk';
-import { basisOf, isChanging, isInSync, peersOf } from '../preconditions/group';
+import { basisOf, isChanging, isCopied, isInSync, peersOf } from '../preconditions/group';
 import { changeRefusal, replacementCandidates } from './stream-replicas';
 
 type Scale = Extract<Command, { kind: 'streamScale' }>;
@@ -57,7 +57,7 @@ export const streamScale: Action<Scale> = {
     const stream = model.streams.get(key);
     if (!stream) return { kind: 'open', reason: 'timeout' };
     const peers = peersOf(stream);
-    const copied = peers.length === replicas && stream.replicas.length === replicas && stream.replicas.every(isInSync);
+    const copied = peers.length === replicas && stream.replicas.length === replicas && stream.replicas.every(isCopied);
     if (stream.group.leadership.kind !== 'led') return { kind: 'open', reason: 'leaderless' };
     if (preflight.kind !== 'streamConfig' || preflight.replicas !== replicas)
       return { kind: 'open', reason: 'timeout' };

@@ -28,8 +28,20 @@ export function damageOf(held: HeldStream, stream: StreamWithState, now: LocalMs
   const isShort = compare(state.lastSeq, old.lastSeq) < 0;
   if (isCreatedSince(held, stream) && (isShort || !(hasOldMessages(old, state) || endsAsBefore(old, state))))
     return 'replaced';
-  if (isShort || reusesSequences(old, state)) return 'rewound';
-  return removedSince(old, state) > 0 && !removesByItself(old, stream, now) ? 'thinned' : null;
+  return contentDamage(old, stream, now)?.kind ?? null;
+}
+
+/** The same by the messages alone, whenever the stream was created, with the least number of them that are gone. */
+export function contentDamage(
+  old: StreamState,
+  stream: StreamWithState,
+  now: LocalMs,
+): { readonly kind: 'rewound' | 'thinned'; readonly messages: number } | null {
+  const { state } = stream;
+  if (compare(state.lastSeq, old.lastSeq) < 0 || reusesSequences(old, state))
+    return { kind: 'rewound', messages: lostByRewind(old, state) };
+  const messages = removedSince(old, state);
+  return messages > 0 && !removesByItself(old, stream, now) ? { kind: 'thinned', messages } : null;
 }
 
 /** The least number of the old messages that are gone. */
@@ -38,7 +50,11 @@ export function messagesLost(held: HeldStream, damage: Damage, state: StreamStat
   if (maxAge !== undefined && lastSeen + maxAge < now) return 0;
   const all = approximate(old.messages);
   if (state === null) return all;
-  if (damage === 'thinned') return Math.min(all, removedSince(old, state));
+  return damage === 'thinned' ? Math.min(all, removedSince(old, state)) : lostByRewind(old, state);
+}
+
+function lostByRewind(old: StreamState, state: StreamState): number {
+  const all = approximate(old.messages);
   if (!hasOldMessages(old, state)) return all;
   return Math.min(all, Math.max(1, approximate(subtract(old.lastSeq, state.lastSeq)) - old.deleted));
 }
@@ -46,6 +62,8 @@ export function messagesLost(held: HeldStream, damage: Damage, state: StreamStat
 /** Whether the stream has everything again that it held. */
 export function isBack({ code, held, messages, isPartial }: Loss, stream: StreamWithState, now: LocalMs): boolean {
   const [old, { state }] = [held.state, stream];
+  // Messages that were published during the move, and consumers' positions, cannot be recognised if they return.
+  if (code === 'lostInMove') return false;
   if (messages === 0) return code === 'streamsDropped' || compare(state.lastSeq, old.lastSeq) >= 0;
   if (damageOf(held, stream, now) !== null) return false;
   const isComplete = removedSince(old, state) <= 0;
@@ -97,19 +115,27 @@ function endsAsBefore(old: StreamState, state: StreamState): boolean {
   return state.lastSeq === old.lastSeq && state.lastTime === old.lastTime;
 }
 
+/** The highest `max_payload` that the servers accept by default. Removing one message frees at most this. */
+const largestMessage = 64 * 2 ** 20;
 const removingSettings = ['allow_msg_ttl', 'allow_msg_schedules'];
 
 /** Whether a limit or the retention policy may have removed messages. Unknown settings explain nothing. */
-function removesByItself(old: StreamState, { config, state, clockShift }: StreamWithState, now: LocalMs): boolean {
+function removesByItself(old: StreamState, stream: StreamWithState, now: LocalMs): boolean {
+  return stream.config !== null && (stream.config.retention !== 'limits' || isLimitRemoving(old, stream, now));
+}
+
+/** Whether any setting but the retention policy may have removed messages. */
+export function isLimitRemoving(old: StreamState, stream: StreamWithState, now: LocalMs): boolean {
+  const { config, state, clockShift } = stream;
   if (config === null) return false;
-  const { retention, maxAge, maxMessages, maxBytes, maxMessagesPerSubject, other } = config;
-  if (retention !== 'limits' || removingSettings.some((name) => other[name] === true)) return true;
+  const { maxAge, maxMessages, maxBytes, maxMessagesPerSubject, other } = config;
+  if (removingSettings.some((name) => other[name] === true)) return true;
   if (maxAge !== 'unlimited' && (old.firstTime ?? 0) + clockShift + maxAge < now + clockMargin) return true;
   // Everything else makes room for new messages, or leaves gaps among them.
   if (state.lastSeq === old.lastSeq) return false;
   return (
     (maxMessages !== 'unlimited' && compare(state.messages, maxMessages) >= 0) ||
-    maxBytes !== 'unlimited' ||
+    (maxBytes !== 'unlimited' && approximate(state.bytes) + largestMessage > approximate(maxBytes)) ||
     maxMessagesPerSubject !== 'unlimited' ||
     other['allow_rollup_hdrs'] === true ||
     other['mirror'] != null

@@ -70,6 +70,7 @@ const storedLoss = v.object({
   at: time,
   messages: v.number(),
   isPartial: v.boolean(),
+  consumers: v.optional(v.array(v.string())),
 });
 const storedLedger = v.fallback(
   v.object({ open: v.array(v.fallback(v.nullable(storedLoss), null)), ended: v.array(v.tuple([v.string(), time])) }),

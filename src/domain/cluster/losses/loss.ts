@@ -6,15 +6,18 @@ import type { RememberedStream } from '../inventory/inventory';
 /** A stream with what it held when it was last seen. */
 export type HeldStream = RememberedStream & { readonly state: StreamState };
 
-/** `streamsDropped`: the stream is gone, or another has its name. `streamRewound`: it is there, without some messages. */
-export const lossCodes = ['streamsDropped', 'streamRewound'] as const;
+/**
+ * After a restart, `streamsDropped`: the stream is gone, or another has its name; `streamRewound`: it is there, without
+ * some messages. `lostInMove`: data is missing after a change of peers that Conclave has made.
+ */
+export const lossCodes = ['streamsDropped', 'streamRewound', 'lostInMove'] as const;
 export type LossCode = (typeof lossCodes)[number];
 
-/** What a stream has lost in a restart. */
+/** What a stream has lost in a restart or a move. */
 export interface Loss {
   readonly code: LossCode;
   readonly held: HeldStream;
-  /** The servers that restarted. */
+  /** The servers that restarted or, after a move, those whose replicas lack the data. */
   readonly servers: readonly ServerName[];
   /** When it was found. */
   readonly at: LocalMs;
@@ -22,6 +25,8 @@ export interface Loss {
   readonly messages: number;
   /** The stream was seen with only some of its old messages, so having old ones does not show that all are back. */
   readonly isPartial: boolean;
+  /** The names of the consumers that a move has deleted or set back. */
+  readonly consumers?: readonly string[] | undefined;
 }
 
 export function isLossCode(code: string): code is LossCode {

@@ -6,6 +6,8 @@ import { storeRate, type StorePosition } from './store-position';
 const position = (lastSeq: number, time: number, before?: [number, number]): StorePosition => ({
   lastSeq,
   firstSeq: 1,
+  messages: lastSeq,
+  firstTime: null,
   lastTime: null,
   time: serverMs(time),
   shift: 0,

@@ -8,6 +8,9 @@ import { alignedTimes, type Stamp } from '../facts/stamp';
 export interface StorePosition {
   readonly lastSeq: Count;
   readonly firstSeq: Count;
+  readonly messages: Count;
+  /** When its oldest message was written, like `lastTime`. */
+  readonly firstTime: ServerMs | null;
   /** When its newest message was written, by the clock of the leader at that time; `null` if unknown. */
   readonly lastTime: ServerMs | null;
   readonly time: ServerMs;
@@ -27,6 +30,8 @@ export function storePosition(
   return {
     lastSeq: state.lastSeq,
     firstSeq: state.firstSeq,
+    messages: state.messages,
+    firstTime: state.firstTime,
     lastTime: state.lastTime,
     time,
     shift: time - stamp.time,

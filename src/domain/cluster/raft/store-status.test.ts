@@ -8,6 +8,8 @@ import { lastKnownStoreStatus, storeStatus } from './store-status';
 const position = (lastSeq: Count, time = 10_000, before?: [number, number]): StorePosition => ({
   lastSeq,
   firstSeq: 1,
+  messages: lastSeq,
+  firstTime: null,
   lastTime: null,
   time: serverMs(time),
   shift: 0,
@@ -18,6 +20,15 @@ describe('the stream data indicator', () => {
   it('is in sync when nothing is missing or the follower responded slightly later', () => {
     expect(storeStatus(position(100), position(100), true)).toEqual({ kind: 'complete' });
     expect(storeStatus(position(100), position(198), true)).toEqual({ kind: 'complete' });
+  });
+
+  it("is not in sync for an empty replica with the leader's last sequence", () => {
+    const leader = { ...position(200), firstTime: serverMs(100) };
+    const empty = { ...position(200), firstSeq: 201, messages: 0 };
+    expect(storeStatus(leader, empty, true)).toMatchObject({ kind: 'behind', messages: 200, isEmpty: true });
+    // The messages may have been acknowledged or purged between the two reports, or may be in flight.
+    expect(storeStatus(leader, { ...empty, time: serverMs(10_500) }, true)).toEqual({ kind: 'complete' });
+    expect(storeStatus({ ...leader, firstTime: serverMs(9_900) }, empty, true)).toEqual({ kind: 'complete' });
   });
 
   it('is in sync while the missing messages are in flight, written within the last second', () => {
@@ -113,6 +124,8 @@ describe('catching up', () => {
   const leader = (firstSeq: number, lastSeq: number, rate = 0) => ({
     firstSeq,
     lastSeq,
+    messages: lastSeq,
+    firstTime: null,
     lastTime: null,
     shift: 0,
     time: time(2_000),
@@ -121,6 +134,8 @@ describe('catching up', () => {
   const replica = (lastSeq: number, gained: number) => ({
     firstSeq: 1,
     lastSeq,
+    messages: lastSeq,
+    firstTime: null,
     lastTime: null,
     shift: 0,
     time: time(2_000),

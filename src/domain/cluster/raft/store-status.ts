@@ -8,8 +8,15 @@ import { storeRate, uncertainty, type StorePosition } from './store-position';
 export type StoreStatus =
   | { readonly kind: 'leader' }
   | { readonly kind: 'complete' }
-  /** `isByLeader`: the leader's count of operations stands in. They are messages only during a catch-up. */
-  | { readonly kind: 'behind'; readonly messages: Count; readonly catchUp: CatchUp | null; readonly isByLeader?: true }
+  | {
+      readonly kind: 'behind';
+      readonly messages: Count;
+      readonly catchUp: CatchUp | null;
+      /** The leader's count of operations stands in. They are messages only during a catch-up. */
+      readonly isByLeader?: true;
+      /** It follows the leader's sequences, but has none of its messages, and will not fetch them. */
+      readonly isEmpty?: true;
+    }
   /**
    * The replica is not responding, or has not reported its position for a whole poll. Compares its last known position
    * with the leader's current one.
@@ -41,8 +48,25 @@ export function storeStatus(leader: StorePosition, replica: StorePosition, isLog
   const then = alignToSamePoll(leader, replica);
   const messages = subtract(then.leader.lastSeq, then.replica.lastSeq);
   if (compare(messages, 0) <= 0 || !isBehind(then.leader, then.replica, messages, isLogInSync))
-    return plainStatus.complete;
+    return hasNoneOf(leader, replica)
+      ? { kind: 'behind', messages: leader.messages, catchUp: null, isEmpty: true }
+      : plainStatus.complete;
   return { kind: 'behind', messages, catchUp: catchUp(then.leader, then.replica, messages) };
+}
+
+/** A replica that reports later than its leader by more than this (ms) may have applied a purge or an ack in between. */
+const sameMoment: DurationMs = 100;
+
+/** Whether the replica is empty although the leader has messages that are too old to be in flight. */
+function hasNoneOf(leader: StorePosition, replica: StorePosition): boolean {
+  if (replica.messages !== 0 || leader.messages === 0 || leader.firstTime === null) return false;
+  if (compare(leader.firstSeq, replica.lastSeq) > 0 || replica.time - leader.time > sameMoment) return false;
+  return leader.time - (leader.firstTime + leader.shift) > inFlightTime;
+}
+
+/** Whether the replica has none of its leader's messages, although it is not lagging. */
+export function isEmptyReplica(store: StoreStatus): boolean {
+  return store.kind === 'behind' && store.isEmpty === true;
 }
 
 /** Whether the replica lacks messages that are not merely in flight. */

@@ -10,6 +10,8 @@ import type { EngineModule, ModuleContext } from '../../session/module';
 import { ActivityModule } from '../activity/module';
 import { actorOf } from '../audit/audit';
 import { AuditModule } from '../audit/module';
+import { isLossRequested } from '../diagnosis/explaining-requests';
+import { DiagnosisModule } from '../diagnosis/module';
 import { LeadershipsModule } from '../leaderships/module';
 import { RunsModule } from '../runs/module';
 import { StreamingModule } from '../streaming/module';
@@ -137,6 +139,10 @@ export class ActionsModule implements EngineModule {
       },
       listRun: (head, driver) => void modules.get(RunsModule).add(head, driver),
       model: () => host.model,
+      losses: {
+        report: (loss) => modules.get(DiagnosisModule).reportLoss(loss),
+        isRequested: (...asked) => isLossRequested(modules.get(ActivityModule).activity.rows, ...asked),
+      },
       comparisons: () => modules.get(ComparisonsModule).all,
       leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),
       isReadOnly: () => identity().role === 'observer',

@@ -1,6 +1,7 @@
 import type { ActivityRow } from '../../../domain/actions/audit/activity';
 import type { ActionName } from '../../../domain/actions/commands/action-name';
-import type { DurationMs } from '../../../domain/base/time';
+import type { ConsumerKey, StreamKey } from '../../../domain/base/ids';
+import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import type { Damage } from '../../../domain/cluster/losses/compare';
 import type { DamageExplainer } from '../../../domain/cluster/losses/loss-watch';
 import { groupedOnce } from '../../../lib/grouped-once';
@@ -25,6 +26,35 @@ const rowsAbout = groupedOnce(
 export function explainingRequests(activity: ReadonlyMap<string, ActivityRow>): DamageExplainer {
   return (stream, damage, since) =>
     rowsAbout(activity, stream).some((row) => row.at >= since - reportDelay && explains(row, damage));
+}
+
+const consumerActions: readonly ActionName[] = ['consumerDelete', 'consumerReset'];
+
+/**
+ * Whether a request since that time has removed messages of the stream or, if one is given, has deleted or reset the
+ * consumer. A move changes the stream's settings itself, so among such changes only one of a limit counts here.
+ */
+export function isLossRequested(
+  activity: ReadonlyMap<string, ActivityRow>,
+  consumer: ConsumerKey | null,
+  stream: StreamKey,
+  since: LocalMs,
+): boolean {
+  const isRecent = (row: ActivityRow) => row.at >= since && row.isPolled !== true;
+  const rows = rowsAbout(activity, stream).filter(isRecent);
+  if (rows.some((row) => explains(row, 'gone'))) return true;
+  if (consumer === null) return rows.some((row) => explains(row, 'thinned') && !isHarmlessChange(row));
+  return [...activity.values()].some((row) => {
+    if (row.place?.kind !== 'consumer' || row.place.consumer !== consumer || !isRecent(row)) return false;
+    return row.kind === 'action'
+      ? consumerActions.includes(row.action)
+      : row.kind === 'consumerDeleted' && row.client !== undefined;
+  });
+}
+
+function isHarmlessChange(row: ActivityRow): boolean {
+  if (row.kind === 'action') return row.action === 'streamUpdate';
+  return row.kind === 'streamChanged' && row.changes?.some(({ field }) => field.startsWith('max_')) !== true;
 }
 
 function explains(row: ActivityRow, damage: Damage): boolean {

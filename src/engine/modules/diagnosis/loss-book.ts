@@ -105,6 +105,12 @@ export class LossBook {
     return true;
   }
 
+  /** Lists a loss that was found in another way. */
+  add(loss: Loss): void {
+    this.#ledger = withLosses(this.#ledger, [loss]);
+    void this.#syncSoon(loss.at);
+  }
+
   /** Stops waiting for the streams that are not reported. */
   giveUp(model: ClusterModel): void {
     this.#ledger = withLosses(this.#ledger, this.#watch.giveUp(model));

@@ -143,6 +143,11 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     return this.#losses.open;
   }
 
+  reportLoss(loss: Loss): void {
+    this.#losses.add(loss);
+    this.#deps.onChange();
+  }
+
   async handOver(to: ClusterDocuments): Promise<void> {
     if (this.sources) await this.#losses.handOver(this.sources.model, to);
   }

@@ -1,15 +1,25 @@
-import type { Command } from '../../../domain/actions/commands/command';
-import { isCopyRisk } from '../../../domain/actions/preconditions/copy-risk';
-import { usePlan } from '../../../state/actions/use-command';
+import { CopyRisks, editing, type FieldChange } from '../../../domain/actions/preconditions/copy-risk';
+import type { StreamKey } from '../../../domain/base/ids';
+import { useServers } from '../../../state/cluster/use-rows';
+import { useStream } from '../../../state/cluster/use-streams';
 import { Notice } from '../../../ui/notice';
 import { useTranslation } from '../../../ui/translate';
 
-/** Warns beside the exports if the edit can lose messages, because no other tool checks for the servers' faults. */
-export function ExportRisk({ command }: { readonly command: Command }) {
+interface ExportRiskProps {
+  readonly stream: StreamKey;
+  readonly changes: readonly FieldChange[];
+  readonly replicas: number;
+}
+
+/**
+ * Warns beside the exports if the edit can lose messages, because no other tool checks for the servers' faults. The
+ * exports are there without a plan, so the warning does not depend on one.
+ */
+export function ExportRisk({ stream, changes, replicas }: ExportRiskProps) {
   const { t } = useTranslation();
-  const answer = usePlan(command);
-  if (answer?.ok !== true) return null;
-  const { permit, risk } = answer.value;
-  const canLose = risk !== undefined || (permit.kind === 'refused' && isCopyRisk(permit.reason));
-  return canLose && <Notice tone="warn" title={t('moves:risk.anyTool')} />;
+  const row = useStream(stream);
+  const risks = new CopyRisks(useServers().rows, []);
+  const change = row && editing(row, changes, replicas);
+  const risk = row && change && risks.ofOneRequest(row, change);
+  return risk ? <Notice tone="warn" title={t('moves:risk.anyTool')} /> : null;
 }

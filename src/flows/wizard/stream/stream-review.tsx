@@ -88,7 +88,19 @@ export function StreamReview({
           </ButtonLink>
         }
       />
-      <ExportsPanel exports={exports} command={command} warning={edited !== null && <ExportRisk command={command} />} />
+      <ExportsPanel
+        exports={exports}
+        command={command}
+        warning={
+          edited !== null && (
+            <ExportRisk
+              stream={stream}
+              changes={differences.map(({ field, after }) => ({ field: streamFields[field].wire, after }))}
+              replicas={Number(config.replicas)}
+            />
+          )
+        }
+      />
     </>
   );
 }

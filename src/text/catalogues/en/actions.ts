@@ -162,6 +162,12 @@ export default {
     calledOff: 'Cancelled while in progress.',
     running: 'Still in progress: replicating the data takes time. This page shows the progress.',
     otherChange: 'The replica count is as requested, but another setting changed too. Check the settings.',
+    dataMissing:
+      'Data is missing after the change: a replica lacks messages that the stream had, or a consumer has lost its position. Change nothing more, and open the incident on the overview.',
+    dataUnread:
+      'The change was made, but Conclave could not compare every replica and consumer with the stream as it was. Check the stream.',
+    settingsLeft:
+      'The stream still has temporary settings. When its replicas are in sync, use “Set back temporary settings” on its page.',
     holdsLess:
       'The stream exists with its configuration, but contains less than the backup. Re-create any missing consumers: a server can delete them about 30 seconds after it starts.',
     fieldsDropped:

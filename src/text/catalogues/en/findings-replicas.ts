@@ -64,6 +64,18 @@ export default {
       'Stop the publishers, and check that {{servers}} started with the right disk and store directory.\nIf the old data exists, stop the server, put the data back and start it.\nOtherwise restore the stream from a backup or a mirror, or give the messages up and close this incident.',
     avoid: 'Do not restart another server before you know why the data is missing.',
   },
+  lostInMove: {
+    title_one: '{{subject}} lost data in a change of replicas',
+    title_other: '{{subject}} lost data in a change of replicas',
+    evidence:
+      'Messages missing: at least {{messages}}, on {{servers}}. Held before: {{streams}}. Conclave saw no limit or request that explains it.',
+    consumers:
+      'Consumers that are gone or have lost their position: {{consumers}}. Messages missing: at least {{messages}}. Held before: {{streams}}.',
+    risk: 'Consumers can miss messages, or get them again. A replica that lacks messages can become the leader.',
+    steps:
+      'Compare the replicas and the consumers on the stream’s page.\nIf one replica still has the messages, make it the leader and rebuild the others from it.\nOtherwise restore the stream from a backup or a mirror, or have the messages published again.\nClose this incident when that is done, or when you give the data up.',
+    avoid: 'Do not restart a server or move the leader before you know which replica has the messages.',
+  },
   clusterUnrecognised: {
     title: 'Nothing is recognised: rebuilt, or another cluster?',
     evidence:
@@ -166,6 +178,15 @@ export default {
     steps:
       'Check that the servers it waits for are running and have free storage.\nOtherwise use Cancel change on the stream’s page.',
     avoid: 'Do not stop the servers that hold the data, and do not start another change.',
+  },
+  temporarySettings: {
+    title_one: '{{subject}} still has the temporary settings of a move',
+    title_other: '{{subject}} still have the temporary settings of a move',
+    evidence: 'Conclave changed {{first}} to move it safely, and has not set it back to {{real}}.',
+    risk: 'With Limits retention, the stream keeps acknowledged messages until it is full, and then refuses new ones. With two replicas, it stops if either server does.',
+    steps:
+      'Check that all replicas of the stream are in sync, and hold the same messages.\nUse “Set back temporary settings” on the stream’s page.\nIf the stream is not yet where you wanted it, move or scale it again.',
+    avoid: 'Do not set the stream back while a replica is missing or behind.',
   },
   leaderUnstable: {
     title_one: 'The leader of {{subject}} keeps changing',

@@ -12,7 +12,7 @@ export default {
     even: 'The replicas are evenly spread.',
     none: 'No safe move would spread the replicas more evenly.',
     loads: 'Stream replicas and their size',
-    how: 'One replica moves at a time, with its consumers, and is in sync before the next. The meta leader chooses each new server, so the result may differ.',
+    how: 'One replica moves at a time, with its consumers, and is compared with the stream before the next. The meta leader chooses each new server, so the result may differ.',
     elections_one: '{{count}} of them is a leader. Writes pause briefly for the election.',
     elections_other: '{{count}} of them are leaders. Writes pause briefly for each election.',
     uneven:
@@ -27,11 +27,22 @@ export default {
     leftOut_one: '{{count}} stream is left out, because moving it could lose messages',
     leftOut_other: '{{count}} streams are left out, because moving them could lose messages',
     anyTool:
-      'This change can lose messages with any tool, because the fault is in the servers. Read the plan above first.',
+      'Another tool can lose messages with this change, because the fault is in the servers. A command or file from here does not avoid it.',
     crashDuringMove:
-      'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move, even with an intact disk. From 2.12 on, you can avoid the risk by scaling the stream to R3 first.',
+      'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move, even with an intact disk. From 2.12 on, Conclave avoids the risk if it has access to the account, you choose no tag, and every consumer has a name and takes its replica count from the stream.',
     crashDuringScaling:
       'Before nats-server 2.12, this stream can lose all its messages if one of its servers crashes before the new replicas are in sync, even with an intact disk.',
+  },
+  detour: {
+    title: 'Conclave changes the stream’s settings meanwhile',
+    streams_one: '{{count}} stream gets temporary settings, to move safely',
+    streams_other: '{{count}} streams get temporary settings, to move safely',
+    limitsRetention:
+      'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would discard messages. So Conclave sets the retention to Limits, makes the change, and sets it back. Meanwhile the stream also keeps acknowledged messages, and if they fill it, it refuses new ones.',
+    secondReplica:
+      'Before nats-server 2.15, an R1 stream can lose its messages if its server crashes during a move. So Conclave adds a second replica, makes it the leader, and scales back to R1. Meanwhile the stream needs both servers.',
+    interrupted: 'If Conclave is stopped in between, a finding says what is left to do.',
+    setBack: 'Set back temporary settings…',
   },
   backup: {
     title: 'Back up the stream first',

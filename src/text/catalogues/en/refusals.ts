@@ -21,9 +21,9 @@ export default {
   onlyCopyAtRisk:
     'Before nats-server 2.10.9, a server that crashes within two minutes of receiving a moved replica restarts without its messages, and an R1 stream has no other replica. Upgrade the servers, or back up the stream and add replicas first.',
   interestAtRisk:
-    'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would start without its consumers and discard messages. Edit such a stream and set its retention to Limits. Then move or scale it, wait until that is verified, and set the retention back to Interest. Check first that the stream has room: meanwhile it also keeps acknowledged messages, and at a limit it discards messages that consumers still need, or refuses new ones.',
+    'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would start without its consumers and discard messages. Conclave avoids that by using Limits retention meanwhile, but cannot here. It needs access to the account, half of the stream’s limits on messages and bytes free, no limit for each subject, and an edit that changes nothing else. Sealed streams and those that the servers create have no safe way: back them up, and restore them where you need them.',
   crashDuringMove:
-    'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move. Back up such a stream, and move it from its own page. From 2.12 on, you can avoid the risk by scaling it to R3 first.',
+    'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move. Back up such a stream, and move it from its own page. From 2.12 on, Conclave avoids the risk if it has access to the account, and every consumer has a name and takes its replica count from the stream.',
   crashDuringScaling:
     'Before nats-server 2.12, a stream that at least doubles its replicas can lose all its messages if a server crashes before the new ones are in sync. Back up such a stream, and scale it from its own page.',
   notACopy: 'This server holds no replica of the stream.',

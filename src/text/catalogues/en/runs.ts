@@ -7,6 +7,7 @@ export default {
     streamingMove: 'Move {{name}} to JetStream',
     publishMany: 'Publish to {{name}}',
     streamScale: 'Scale streams to R{{replicas}}',
+    peerChange: 'Copy {{name}} and compare its replicas',
     upload: 'Upload to {{name}}',
     download: 'Download from {{name}}',
     backup: 'Back up {{name}}',

@@ -20,11 +20,21 @@ export default {
   risk: {
     refused: '此更改可能丢失消息',
     leftOut_other: '{{count}} 个流不参与，因为迁移可能丢失消息',
-    anyTool: '缺陷在服务器中，因此无论使用哪种工具，此更改都可能丢失消息。请先阅读上方的计划。',
+    anyTool: '缺陷在服务器中，因此用其他工具执行此更改可能丢失消息。此处的命令或文件无法避免该缺陷。',
     crashDuringMove:
-      '在 nats-server 2.15 之前，若 R1 流所在的服务器在迁移期间崩溃，即使磁盘完好，该流也可能丢失全部消息。从 2.12 起，可以先将此流扩容到 R3 来避免此风险。',
+      '在 nats-server 2.15 之前，若 R1 流所在的服务器在迁移期间崩溃，即使磁盘完好，该流也可能丢失全部消息。从 2.12 起，如果 Conclave 可以访问该账户、未选择标签，并且每个消费者都有名称且沿用流的副本数，Conclave 会避开此风险。',
     crashDuringScaling:
       '在 nats-server 2.12 之前，若此流的某台服务器在新副本同步完成前崩溃，即使磁盘完好，此流也可能丢失全部消息。',
+  },
+  detour: {
+    title: 'Conclave 会在此期间更改流的设置',
+    streams_other: '{{count}} 个流将使用临时设置，以便安全迁移',
+    limitsRetention:
+      '在 nats-server 2.15 及更高版本上，保留策略为 Interest 的流的新副本会丢弃消息。因此 Conclave 先将保留策略设为 Limits，完成更改后再改回。在此期间，流也会保留已确认的消息；如果因此写满，它会拒绝新消息。',
+    secondReplica:
+      '在 nats-server 2.15 之前，若服务器在迁移期间崩溃，R1 流可能丢失消息。因此 Conclave 先添加第二个副本，使其成为领导者，再缩容回 R1。在此期间，流同时依赖这两台服务器。',
+    interrupted: '如果 Conclave 中途停止，问题列表会说明还需要做什么。',
+    setBack: '恢复临时设置…',
   },
   backup: {
     title: '请先备份此流',

@@ -7,6 +7,7 @@ export default {
     streamingMove: '将 {{name}} 迁移到 JetStream',
     publishMany: '发布到 {{name}}',
     streamScale: '将多个流调整为 R{{replicas}}',
+    peerChange: '复制 {{name}} 并比较其副本',
     upload: '上传到 {{name}}',
     download: '从 {{name}} 下载',
     backup: '备份 {{name}}',

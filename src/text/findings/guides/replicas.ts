@@ -9,6 +9,8 @@ export const replicaGuides: Guides<(typeof replicaCodes)[number]> = {
     screens('streams'),
     screens('expected'),
   ],
+  lostInMove: (finding) => [pages(finding)],
+  temporarySettings: (finding) => [[], pages(finding)],
   clusterUnrecognised: () => [screens('servers')],
   consumerUnavailable: (finding) => [host('start', namedServers(finding, 'servers')), pages(finding)],
   consumerLeaderless: () => [screens('topology')],

@@ -145,6 +145,7 @@ export const readinessItems = [
       'replicaBehind',
       'catchUpStuck',
       'reconfigurationStuck',
+      'temporarySettings',
     ],
   }),
   item('placement', {
@@ -203,6 +204,7 @@ export const readinessItems = [
     codes: [
       'streamsDropped',
       'streamRewound',
+      'lostInMove',
       'clusterUnrecognised',
       'messagesDiscarded',
       'consumerExpiring',

@@ -4,6 +4,7 @@ import type { DurationMs, LocalMs, ServerMs } from '../../../base/time';
 import type { StreamState } from '../../../replies/jsz';
 import { thresholdFor } from '../../../session/installation/thresholds';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
+import { isEmptyReplica } from '../../raft/store-status';
 import type { FindingCandidate, FindingRule } from '../finding-rule';
 import { oldestVersion } from '../oldest-version';
 import { countingReports, restartedServers } from '../restart-grace';
@@ -97,7 +98,8 @@ function isComparable(replica: ReplicaModel): replica is Reported {
   const { server, state, asOf, store, role, presence, contact, log } = replica;
   if (server === null || state === null || asOf === null || presence.kind !== 'answering') return false;
   if (role === 'leader') return true;
-  return role === 'follower' && store.kind === 'complete' && log.kind !== 'unknown' && contact.kind !== 'lost';
+  const isLevel = store.kind === 'complete' || isEmptyReplica(store);
+  return role === 'follower' && isLevel && log.kind !== 'unknown' && contact.kind !== 'lost';
 }
 
 function hasOdd(replicas: readonly Reported[], { odd }: Mark): boolean {

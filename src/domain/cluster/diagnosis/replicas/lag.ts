@@ -3,6 +3,7 @@ import type { ServerName } from '../../../base/ids';
 import { thresholdFor } from '../../../session/installation/thresholds';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../../model/cluster-model';
 import { consumersWhere } from '../../model/stream-consumers';
+import { isEmptyReplica } from '../../raft/store-status';
 import type { FindingCandidate, FindingRule } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
 import { about, isDetached, serverCauses, worstFirst, type JudgedAsset } from './assets';
@@ -87,6 +88,8 @@ function lagOf({ group }: JudgedAsset, replica: ReplicaModel): number | null {
   const { role, presence, log, store } = replica;
   // Building a new replica is part of a reconfiguration.
   if (role === 'pending' || group.desired !== null || replica.mark === 'ok') return 0;
+  // It is not catching up, so it is a matter of replicas that differ.
+  if (isEmptyReplica(store)) return 0;
   if (role !== 'follower' || presence.kind !== 'answering' || isDetached(replica) || replica.mark === 'unknown')
     return null;
   const entries = log.kind === 'behind' && log.lasting ? approximate(log.entries) : 0;

@@ -32,6 +32,12 @@ ruleTable(
     },
     {
       ...common,
+      code: 'lostInMove',
+      says: /^APP \/ ORDERS lost data in a change of replicas \| Messages missing: at least 60, on n1, n2, n3\./,
+      bad: knowing({ losses: lost('lostInMove') }),
+    },
+    {
+      ...common,
       code: 'clusterUnrecognised',
       says: /^Nothing is recognised: rebuilt, or another cluster\? \| .* APP \/ ORDERS \(100\)\.$/,
       bad: knowing({ unrecognised: before }),

@@ -24,6 +24,7 @@ function report(losses: readonly Loss[], model: ClusterModel): readonly RuleResu
   const [latest] = sorted;
   const [first, ...others] = new Map(sorted.map(({ held }) => [keyOfHeld(held), subjectOf(held)])).values();
   if (latest === undefined || first === undefined) return [];
+  const consumers = sorted.flatMap((loss) => loss.consumers ?? []).slice(0, maxNamed);
   return bad({
     id: lossFindingId(latest),
     code: latest.code,
@@ -34,6 +35,7 @@ function report(losses: readonly Loss[], model: ClusterModel): readonly RuleResu
       servers: [...new Set(losses.flatMap(({ servers }) => servers))].sort(),
       messages: losses.reduce((sum, { messages }) => sum + messages, 0),
       streams: holdings(sorted.map(({ held }) => held)),
+      ...(consumers.length > 0 && { consumers }),
     },
     raiseAfter: 1,
   });
@@ -58,7 +60,8 @@ export const clusterUnrecognised: FindingRule = ({ model, unrecognised }) => {
 };
 
 /** The restart, if its servers are still running. */
-function beginOf({ at, servers }: Loss, model: ClusterModel): LocalMs {
+function beginOf({ code, at, servers }: Loss, model: ClusterModel): LocalMs {
+  if (code === 'lostInMove') return at;
   return localMs(Math.min(at, ...servers.map((name) => model.servers.get(name)?.upSince ?? at)));
 }
 

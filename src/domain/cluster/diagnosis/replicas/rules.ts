@@ -10,6 +10,7 @@ import { reconfigurationStuck, replicaCountShort } from './peer-count';
 import { placementProblems } from './placement';
 import { streamAvailability } from './stream-availability';
 import { streamOffline } from './stream-offline';
+import { temporarySettings } from './temporary-settings';
 
 export function replicaRules(): readonly ScheduledRule[] {
   return [
@@ -31,6 +32,7 @@ export function assetRules(): readonly ScheduledRule[] {
       replicaCountShort(),
       replicaBehind(),
       reconfigurationStuck(),
+      temporarySettings(),
       leaderUnstable(),
     ].map(slowly),
     ...[replicasDisagree(), placementProblems()].map(twiceAMinute),

@@ -2,6 +2,8 @@ import type { TestCluster } from '../../../../testing/builders';
 import { disconnected, reporting, threeServers, withOrders, withTotals } from '../../../../testing/replica-states';
 import { ruleTable, type ClusterState, type RuleCase } from '../../../../testing/rule-table';
 import { serverName } from '../../../base/ids';
+import { realSettingsKey } from '../../../base/temporary-settings';
+import type { ReportedStream } from '../../../replies/jsz';
 import { replicaRules } from './rules';
 
 const all = ['n1', 'n2', 'n3'];
@@ -22,6 +24,11 @@ const moving = (cluster: TestCluster, position: (elapsed: number) => number) =>
       desired: { replicas: all.map(serverName), status: 'catchup', description: 'waiting for n3' },
     },
   }));
+
+function withTemporarySettings({ config }: ReportedStream): Partial<ReportedStream> {
+  const metadata = { [realSettingsKey]: '{"retention":"interest","discard":"old"}' };
+  return { config: config && { ...config, other: { metadata } } };
+}
 
 const alternating =
   (cluster: TestCluster): ClusterState =>
@@ -97,6 +104,22 @@ const cases: readonly RuleCase[] = [
     bad: moving(withOrders, () => 10),
     unknown: withOrders.changeStream('ORDERS', { leader: null }),
     harmless: { 'a slow move': moving(withOrders, (elapsed) => 10 + elapsed / 2000) },
+  },
+  {
+    code: 'temporarySettings',
+    severity: 'P2',
+    says: /^APP \/ ORDERS still has the temporary settings of a move \| .* back to retention=interest\.$/,
+    good: withOrders,
+    bad: reporting(withOrders, (_, stream) => withTemporarySettings(stream)),
+    unknown: reporting(withOrders.changeStream('ORDERS', { leader: null }), (_, stream) =>
+      withTemporarySettings(stream),
+    ),
+    harmless: {
+      'a move that is still running': reporting(withOrders, (_, stream, ms) => ({
+        ...withTemporarySettings(stream),
+        group: stream.group && { ...stream.group, desired: { replicas: [], status: String(ms), description: null } },
+      })),
+    },
   },
   {
     code: 'leaderUnstable',

@@ -1,0 +1,79 @@
+import type { Baseline } from '../../domain/actions/arrival/baseline';
+import type { Outcome } from '../../domain/actions/commands/command';
+import { isAtRest, leaderOf } from '../../domain/actions/preconditions/group';
+import type { StreamKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
+import { isNotResponding } from '../../domain/cluster/model/presence';
+import { sleep } from '../../lib/waiting';
+import type { PipelineDeps } from '../deps';
+import { compareData, worstOf, type DataVerdict } from './compare-data';
+import { stillRunning, type Progress } from './progress';
+import { readStreams } from './reading';
+
+const lookEvery: DurationMs = 500;
+/** A hidden page does not poll streams, so they are read at this interval in any case (ms). */
+const readEvery: DurationMs = 5000;
+/** An election or a reconnect is over sooner, so an obstacle that lasts this long is the outcome so far (ms). */
+const obstacleTime: DurationMs = 30_000;
+/** After this long, a server that is down is not about to come back (ms). */
+const patience: DurationMs = 600_000;
+
+/** Waits until the streams' replicas are copied, however long that takes, and compares each with its baseline. */
+export async function followCopies(
+  deps: PipelineDeps,
+  baselines: readonly Baseline[],
+  progress: Progress,
+  isRemoving = false,
+): Promise<DataVerdict> {
+  const verdicts: DataVerdict[] = [];
+  let open = baselines;
+  while (open.length > 0) {
+    const resting = await awaitRest(deps, open, progress);
+    if (resting === null) return worstOf([...verdicts, 'unknown']);
+    // A stream that somebody has deleted meanwhile cannot be compared, and other findings report one that has vanished.
+    const present = resting.filter(({ stream }) => deps.model()?.streams.has(stream.key));
+    verdicts.push(await compareData(deps, present, isRemoving), present.length < resting.length ? 'unknown' : 'whole');
+    open = open.filter((baseline) => !resting.includes(baseline));
+  }
+  return worstOf(verdicts);
+}
+
+/** Resolves with the streams that are at rest or gone, as soon as there is one. `null`: it has given up. */
+async function awaitRest(
+  deps: PipelineDeps,
+  baselines: readonly Baseline[],
+  { tell, isAbandoned }: Progress,
+): Promise<readonly Baseline[] | null> {
+  const { clock } = deps;
+  const streams = baselines.map(({ stream }) => stream);
+  let [readAt, copyingAt] = [clock.now(), clock.now()];
+  let obstacle: Outcome | null = null;
+  while (!isAbandoned() && clock.now() - copyingAt < patience) {
+    const model = deps.model();
+    const resting = baselines.filter(({ stream: { key } }) => {
+      const stream = model?.streams.get(key);
+      return model?.link === 'live' && (stream === undefined || isAtRest(stream));
+    });
+    if (resting.length > 0) return resting;
+    const obstacles = streams.map(({ key }) => obstacleTo(model, key));
+    if (obstacles.includes(null)) {
+      if (obstacle !== null) tell(stillRunning);
+      [copyingAt, obstacle] = [clock.now(), null];
+    } else if (clock.now() - copyingAt > obstacleTime) tell((obstacle = obstacles[0] ?? stillRunning));
+    await sleep(clock, lookEvery);
+    if (clock.now() - readAt < readEvery || isAbandoned()) continue;
+    await readStreams(deps, streams);
+    readAt = clock.now();
+  }
+  return null;
+}
+
+/** What keeps the stream from being copied, as the outcome so far. */
+function obstacleTo(model: ClusterModel | null, key: StreamKey): Outcome | null {
+  const stream = model?.link === 'live' ? model.streams.get(key) : undefined;
+  if (stream === undefined) return { kind: 'notVerified', reason: 'connectionLost' };
+  if (leaderOf(stream) === null) return { kind: 'notVerified', reason: 'leaderless' };
+  const isPeerDown = stream.replicas.some(({ presence }) => isNotResponding(presence));
+  return isPeerDown ? { kind: 'notVerified', reason: 'timeout' } : null;
+}

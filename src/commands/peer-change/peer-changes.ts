@@ -1,0 +1,100 @@
+import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { sleep } from '../../lib/waiting';
+import type { PipelineDeps } from '../deps';
+import { send } from '../run';
+import { changeDirectly } from './change-directly';
+import { isRunning, type Progress } from './progress';
+import { takeDetour } from './take-detour';
+
+const lookEvery: DurationMs = 500;
+
+/** What a run needs, whose steps change peers. */
+export interface RunDeps extends PipelineDeps {
+  readonly peerChanges: PeerChanges;
+}
+
+export interface PeerChangeOrder {
+  /** The engine's own plan, with the basis that was confirmed. */
+  readonly plan: Plan;
+  /** Takes the checked plan just before its first request is sent, and returns an outcome if it must not be. */
+  readonly admit: (plan: Plan) => Outcome | null;
+  readonly isCalledOff?: () => boolean;
+}
+
+interface Followed {
+  /** `null` until there is an outcome, be it only that the change is still running. */
+  outcome: Outcome | null;
+  isOver: boolean;
+  isAbandoned: boolean;
+}
+
+/**
+ * Runs changes of peers. Whoever asks for one gets an outcome by the action's deadline, but a large stream takes longer.
+ * The change is then followed to its end all the same, so that its data is compared and its settings are set back.
+ */
+export class PeerChanges {
+  /** The latest change of each stream or, under `null`, of a whole server. */
+  readonly #latest = new Map<StreamKey | null, Followed>();
+  #isStopped = false;
+
+  run(deps: PipelineDeps, order: PeerChangeOrder): Promise<Outcome> {
+    const { plan, admit, isCalledOff = () => false } = order;
+    const followed: Followed = { outcome: null, isOver: false, isAbandoned: false };
+    this.#latest.set(streamOf(plan.command), followed);
+    const isAbandoned = () => this.#isStopped || followed.isAbandoned;
+    return new Promise((resolve, reject) => {
+      const tell = (outcome: Outcome) => {
+        if (followed.outcome === null && !followed.isOver) listAsRun(deps, plan, followed);
+        followed.outcome = outcome;
+        resolve(outcome);
+      };
+      const progress: Progress = { tell, isAbandoned, isCalledOff: () => isCalledOff() || isAbandoned() };
+      const deliver = async (fresh: Plan) => admit(fresh) ?? send(deps, fresh);
+      const work = plan.detour
+        ? takeDetour(deps, plan, admit, progress)
+        : changeDirectly(deps, plan, deliver, progress);
+      work.finally(() => (followed.isOver = true)).then(tell, reject);
+    });
+  }
+
+  /** Waits while the command's change is still running, and resolves with its outcome by then. */
+  async finish(
+    { clock }: PipelineDeps,
+    command: Command,
+    outcome: Outcome,
+    isCalledOff: () => boolean,
+  ): Promise<Outcome> {
+    const followed = this.#latest.get(streamOf(command));
+    if (followed === undefined || !isRunning(outcome)) return outcome;
+    while (!followed.isOver && isRunning(followed.outcome ?? outcome) && !isCalledOff()) await sleep(clock, lookEvery);
+    return followed.outcome ?? outcome;
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+}
+
+function streamOf(command: Command): StreamKey | null {
+  return 'stream' in command ? command.stream : null;
+}
+
+/** Everybody then sees that Conclave is still at work, and a page asks before it is closed. */
+function listAsRun({ listRun, audit, clock, tenant }: PipelineDeps, plan: Plan, followed: Followed): void {
+  const stream = streamOf(plan.command);
+  if (stream === null) return;
+  const { account } = streamPlace(stream);
+  const person = audit.actor().person ?? null;
+  listRun?.(
+    { task: { kind: 'peerChange', stream }, account, person, byTenant: tenant !== undefined, startedAt: clock.now() },
+    {
+      status: () => ({
+        state: followed.isOver ? 'done' : followed.isAbandoned ? 'cancelling' : 'running',
+        progress: { done: Number(followed.isOver), of: 1 },
+      }),
+      cancel: () => (followed.isAbandoned = true),
+    },
+  );
+}

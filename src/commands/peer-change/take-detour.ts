@@ -1,0 +1,126 @@
+/*
+ * Changes a stream's peers by way of temporary settings. Each step is an action like any other: planned from fresh data,
+ * audited, sent once and verified. Whatever becomes of the steps in between, the real settings are set back as soon as
+ * that is safe. They are noted in the stream's metadata, so a finding says what is left if this process ends first.
+ */
+import type { Command, ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
+import { asStepOfRun } from '../../domain/actions/preconditions/copy-risk';
+import { peersOf } from '../../domain/actions/preconditions/group';
+import { changesPeers, verifyDeadlineOf } from '../../domain/actions/rules/actions';
+import type { StreamKey } from '../../domain/base/ids';
+import { withLimitsRetention, withRealSettings, withSecondReplica } from '../../domain/config/stream/temporary';
+import { runAudited } from '../audited';
+import type { PipelineDeps } from '../deps';
+import { planUnattended, recheck, runCommand, send } from '../run';
+import { changeDirectly, withData } from './change-directly';
+import { followCopies } from './follow-copies';
+import { stillRunning, type Progress } from './progress';
+import { prepareBaselines } from './reading';
+import { awaitSettled } from './settled';
+import { editOf, afterChange } from './stream-edit';
+
+/** How often to try setting the stream back. A busy stream can change between a plan and its check. */
+const maxAttempts = 5;
+const notSent: Outcome = { kind: 'aborted', reason: 'configUnread' };
+
+interface Journey {
+  readonly deps: PipelineDeps;
+  readonly stream: StreamKey;
+  readonly progress: Progress;
+}
+
+/** `admit`: takes the checked plan just before its first request is sent, and returns an outcome if it must not be. */
+export async function takeDetour(
+  deps: PipelineDeps,
+  confirmed: ConfirmedPlan,
+  admit: (plan: Plan) => Outcome | null,
+  progress: Progress,
+): Promise<Outcome> {
+  const { clock } = deps;
+  const takeBaselines = await prepareBaselines(deps, confirmed.command);
+  const checked = await recheck(deps, confirmed, progress.isCalledOff);
+  if (!checked.ok) return { kind: 'aborted', reason: checked.error };
+  const plan = checked.value;
+  const { command, detour } = plan;
+  if (detour === undefined || !('stream' in command)) return { kind: 'aborted', reason: 'planChanged' };
+  const [journey, baselines, begun] = [{ deps, stream: command.stream, progress }, takeBaselines(), clock.now()];
+  // The plan has ruled out a consumer that would not follow the stream, but only among those that were read.
+  const isAllRead = baselines.every(({ stream, consumers }) => consumers.length >= stream.state.consumers);
+  if (detour === 'secondReplica' && !isAllRead) return { kind: 'aborted', reason: 'consumerUnread' };
+  const opening = await editOf(
+    deps,
+    command.stream,
+    detour === 'limitsRetention' ? withLimitsRetention : withSecondReplica,
+  );
+  if (opening === null) return notSent;
+  const refused = admit(plan);
+  if (refused !== null) return refused;
+  const stopTimer = clock.after(verifyDeadlineOf(plan), () => progress.tell(stillRunning));
+  try {
+    const opened = await step(journey, opening);
+    if (opened.kind === 'aborted' || opened.kind === 'failed') return opened;
+    const changed = opened.kind === 'verified' ? await changeMeanwhile(journey, plan) : opened;
+    // A stream whose replicas lack data keeps them all, so that a person can choose the right one.
+    if (changed.kind === 'notVerified' && changed.reason === 'dataMissing') return changed;
+    if (!(await setBack(journey))) return { kind: 'notVerified', reason: 'settingsLeft' };
+    const data = await followCopies(deps, baselines, progress);
+    return withData(changed.kind === 'verified' ? endOf(journey, plan, changed, clock.now() - begun) : changed, data);
+  } finally {
+    stopTimer();
+  }
+}
+
+/** The change that the temporary settings make safe. */
+async function changeMeanwhile(journey: Journey, { command, detour }: Plan): Promise<Outcome> {
+  const { deps, stream, progress } = journey;
+  if (!(await awaitSettled(deps, stream, progress))) return { kind: 'notVerified', reason: 'timeout' };
+  if (progress.isCalledOff()) return { kind: 'notVerified', reason: 'calledOff' };
+  if (detour === 'limitsRetention')
+    return step(journey, command.kind === 'streamUpdate' ? afterChange(command, withLimitsRetention) : command);
+  const preferred = peersNow(journey).find((name) => command.kind === 'streamMove' && name !== command.from) ?? null;
+  return step(journey, { kind: 'streamStepDown', stream, preferred });
+}
+
+/** Resolves with whether the stream has its real settings again. */
+async function setBack(journey: Journey): Promise<boolean> {
+  const { deps, stream, progress } = journey;
+  const always = { ...journey, progress: { ...progress, isCalledOff: progress.isAbandoned } };
+  for (let attempts = 0; attempts < maxAttempts; attempts += 1) {
+    if (!(await awaitSettled(deps, stream, progress))) return false;
+    const edit = await editOf(deps, stream, withRealSettings);
+    if (edit === null) continue;
+    if (edit.config === edit.present) return true;
+    const outcome = await step(always, edit);
+    if (outcome.kind === 'verified') return true;
+    if (outcome.kind === 'failed') return false;
+  }
+  return false;
+}
+
+/** Scaling down keeps the leader's replica, so a move is done only if the leader was still the new one. */
+function endOf(journey: Journey, plan: Plan, changed: Extract<Outcome, { kind: 'verified' }>, tookMs: number): Outcome {
+  if (plan.command.kind !== 'streamMove') return { ...changed, tookMs };
+  const members = peersNow(journey);
+  return members.includes(plan.command.from)
+    ? { kind: 'notVerified', reason: 'otherLeader' }
+    : { kind: 'verified', result: { kind: 'copies', members }, tookMs };
+}
+
+async function step({ deps, progress }: Journey, command: Command): Promise<Outcome> {
+  const plan = asStepOfRun(await planUnattended(deps, command));
+  // The check before sending waits out a refusal that an election has caused, and returns any other.
+  return runAudited(deps, plan, (record) => {
+    const deliver = (fresh: Plan) => {
+      record(fresh);
+      return send(deps, fresh);
+    };
+    return changesPeers(command, plan.effect)
+      ? changeDirectly(deps, plan, deliver, progress)
+      : runCommand(deps, plan, progress.isCalledOff, deliver);
+  });
+}
+
+function peersNow({ deps, stream }: Journey) {
+  const row = deps.model()?.streams.get(stream);
+  return row ? peersOf(row) : [];
+}

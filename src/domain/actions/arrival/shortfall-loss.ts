@@ -1,0 +1,20 @@
+import type { LocalMs } from '../../base/time';
+import type { Loss } from '../../cluster/losses/loss';
+import { peersOf } from '../preconditions/group';
+import type { Shortfall } from './arrival';
+import type { Baseline } from './baseline';
+
+/** What a change of peers has lost, as the ledger of losses keeps it. */
+export function lossOfShortfall({ stream, at: lastSeen }: Baseline, shortfall: Shortfall, at: LocalMs): Loss {
+  const { domain, account, accountName, name, configuredReplicas: replicas, created, state } = stream;
+  const { servers, messages, consumers } = shortfall;
+  return {
+    code: 'lostInMove',
+    held: { domain, account, accountName, name, replicas, created, holders: peersOf(stream), lastSeen, state },
+    servers,
+    at,
+    messages,
+    isPartial: true,
+    ...(consumers.length > 0 && { consumers: consumers.map((consumer) => consumer.name) }),
+  };
+}

@@ -1,0 +1,38 @@
+import type { DurationMs } from '../../../base/time';
+import { configuredAt } from '../../assembly/reports';
+import type { StreamModel } from '../../model/cluster-model';
+import { realSettingsOf } from '../../model/real-settings';
+import type { FindingRule } from '../finding-rule';
+import { about } from './assets';
+import { Suspects } from './suspects';
+
+/** The Conclave that moves a stream sets it back within seconds after its replicas are in sync (ms). */
+const settlingTime: DurationMs = 60_000;
+
+/** Streams that still have the temporary settings of a move, although no replica is being copied any more. */
+export function temporarySettings(): FindingRule {
+  const suspects = new Suspects<{ readonly asset: StreamModel; readonly real: string }>();
+  return ({ model }) => {
+    for (const asset of model.streams.values()) {
+      const real = realSettingsOf(asset);
+      if (real === null) continue;
+      const { key, domain } = asset;
+      if (asset.group.leadership.kind !== 'led' || isCopying(asset)) suspects.keep(key);
+      else {
+        const member = { asset, real: 'retention' in real ? 'retention=interest' : 'num_replicas=1' };
+        const id = `temporarySettings:${domain}`;
+        suspects.add(model, { key, id, member, asOf: configuredAt(model, asset), holdFor: settlingTime });
+      }
+    }
+    return suspects.results((members) => ({
+      code: 'temporarySettings',
+      severity: 'P2',
+      ...about(model, members, { real: { text: members[0].real } }),
+      raiseAfter: 1,
+    }));
+  };
+}
+
+function isCopying({ group, replicas }: StreamModel): boolean {
+  return group.desired !== null || replicas.some(({ store }) => store.kind === 'behind' && store.catchUp !== null);
+}

@@ -1,0 +1,61 @@
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { streamUpdateOf } from '../../domain/actions/commands/stream-update-of';
+import type { StreamConfig } from '../../domain/config/stream/fields';
+import { withRealSettings } from '../../domain/config/stream/temporary';
+import { useAccountQueryWithLast } from '../../state/account/use-account-query';
+import { Dialog } from '../../ui/dialog';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+import { CommandDialog } from '../command-dialog';
+import { AccountQueryErrorNotice } from './account-query-error';
+
+interface StreamDialogProps {
+  readonly stream: StreamKey;
+  readonly onClose: () => void;
+}
+
+interface ConfigChangeDialogProps extends StreamDialogProps {
+  /** Shown until the configuration has been read. */
+  readonly title: string;
+  readonly change: (config: StreamConfig) => StreamConfig;
+}
+
+/** In ms. Matches how often the plan is refreshed. */
+const refreshIntervalMs = 2_000;
+
+export function SealDialog(props: StreamDialogProps) {
+  const { t } = useTranslation();
+  return (
+    <ConfigChangeDialog {...props} title={t('messages:sealTitle')} change={(config) => ({ ...config, sealed: true })} />
+  );
+}
+
+/** Ends the temporary settings that an interrupted move has left. */
+export function SetBackDialog(props: StreamDialogProps) {
+  const { t } = useTranslation();
+  return <ConfigChangeDialog {...props} title={t('moves:detour.setBack')} change={withRealSettings} />;
+}
+
+/** An update sends the whole configuration, so the leader's current one is refetched until the command is sent. */
+function ConfigChangeDialog({ stream, title, change, onClose }: ConfigChangeDialogProps) {
+  const { t } = useTranslation();
+  const { answer, told: lastResult } = useAccountQueryWithLast(
+    'streamConfig',
+    { stream },
+    { every: refreshIntervalMs },
+  );
+  const { name, account } = streamPlace(stream);
+  if (lastResult !== null) {
+    const initial = streamUpdateOf(stream, lastResult.value, change);
+    return <CommandDialog initial={initial} name={name} targets={[]} onClose={onClose} />;
+  }
+  return (
+    <Dialog place="drawer" title={title} closeLabel={t('ui:close')} onClose={onClose}>
+      {answer === null || answer.ok ? (
+        <Skeleton label={t('ui:loading')} lines={4} />
+      ) : (
+        <AccountQueryErrorNotice problem={answer.error} account={account} />
+      )}
+    </Dialog>
+  );
+}
