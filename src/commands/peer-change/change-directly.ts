@@ -27,7 +27,7 @@ export async function changeDirectly(
   const first = await runCommand(deps, confirmed, progress.isCalledOff, (plan) => {
     // The stream has changed since it was planned, and now needs temporary settings.
     if (plan.detour !== undefined) return Promise.resolve({ kind: 'aborted', reason: 'planChanged' });
-    sent.push({ plan, baselines: takeBaselines(), at: clock.now() });
+    sent.push({ plan, baselines: takeBaselines(plan), at: clock.now() });
     return deliver(plan);
   });
   const [request] = sent;

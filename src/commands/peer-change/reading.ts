@@ -1,6 +1,6 @@
 import type { Reading } from '../../domain/actions/arrival/arrival';
 import { consumersReadSince, streamsChangedBy, type Baseline } from '../../domain/actions/arrival/baseline';
-import type { Command } from '../../domain/actions/commands/command';
+import type { Command, Plan } from '../../domain/actions/commands/command';
 import { leaderOf, peersOf } from '../../domain/actions/preconditions/group';
 import type { ServerName, StreamKey } from '../../domain/base/ids';
 import { isReported } from '../../domain/cluster/losses/compare';
@@ -31,9 +31,12 @@ export async function readStreams(
 
 /**
  * Reads the consumers of the streams that a command changes. The returned function adds the streams' own state, and is
- * to be called after the read that precedes the request.
+ * to be called after the read that precedes the request. It leaves out the consumers whose loss the plan has named.
  */
-export async function prepareBaselines(deps: PipelineDeps, command: Command): Promise<() => readonly Baseline[]> {
+export async function prepareBaselines(
+  deps: PipelineDeps,
+  command: Command,
+): Promise<(plan: Plan) => readonly Baseline[]> {
   const at = deps.clock.now();
   const changed = () => {
     const model = deps.model();
@@ -41,8 +44,11 @@ export async function prepareBaselines(deps: PipelineDeps, command: Command): Pr
   };
   await readAccounts(deps, changed());
   const model = deps.model();
-  return () =>
-    changed().map((stream) => ({ stream, consumers: model ? consumersReadSince(model, stream, at) : [], at }));
+  return ({ losesPositions = [] }) =>
+    changed().map((stream) => {
+      const consumers = model ? consumersReadSince(model, stream, at) : [];
+      return { stream, consumers: consumers.filter(({ key }) => !losesPositions.includes(key)), at };
+    });
 }
 
 /** Resolves with the servers that have responded to every read. */

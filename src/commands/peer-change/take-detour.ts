@@ -5,10 +5,13 @@
  */
 import type { Command, ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
 import { asStepOfRun } from '../../domain/actions/preconditions/copy-risk';
+import type { Detour } from '../../domain/actions/preconditions/detour';
 import { peersOf } from '../../domain/actions/preconditions/group';
 import { changesPeers, verifyDeadlineOf } from '../../domain/actions/rules/actions';
-import type { StreamKey } from '../../domain/base/ids';
-import { withLimitsRetention, withRealSettings, withSecondReplica } from '../../domain/config/stream/temporary';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { StreamConfig } from '../../domain/config/stream/fields';
+import { withLimitsRetention, withMoreReplicas, withRealSettings } from '../../domain/config/stream/temporary';
+import { accountLimits } from '../account/account';
 import { runAudited } from '../audited';
 import type { PipelineDeps } from '../deps';
 import { planUnattended, recheck, runCommand, send } from '../run';
@@ -43,15 +46,11 @@ export async function takeDetour(
   const plan = checked.value;
   const { command, detour } = plan;
   if (detour === undefined || !('stream' in command)) return { kind: 'aborted', reason: 'planChanged' };
-  const [journey, baselines, begun] = [{ deps, stream: command.stream, progress }, takeBaselines(), clock.now()];
+  const [journey, baselines, begun] = [{ deps, stream: command.stream, progress }, takeBaselines(plan), clock.now()];
   // The plan has ruled out a consumer that would not follow the stream, but only among those that were read.
   const isAllRead = baselines.every(({ stream, consumers }) => consumers.length >= stream.state.consumers);
   if (detour === 'secondReplica' && !isAllRead) return { kind: 'aborted', reason: 'consumerUnread' };
-  const opening = await editOf(
-    deps,
-    command.stream,
-    detour === 'limitsRetention' ? withLimitsRetention : withSecondReplica,
-  );
+  const opening = await editOf(deps, command.stream, await temporarySettingsFor(journey, detour));
   if (opening === null) return notSent;
   const refused = admit(plan);
   if (refused !== null) return refused;
@@ -68,6 +67,14 @@ export async function takeDetour(
   } finally {
     stopTimer();
   }
+}
+
+/** An account whose limits are tiered by replica count often has tiers for R1 and R3 only. */
+async function temporarySettingsFor({ deps, stream }: Journey, detour: Detour) {
+  if (detour === 'limitsRetention') return withLimitsRetention;
+  const limits = await accountLimits(deps, streamPlace(stream));
+  const lacksTier = limits.ok && limits.value.kind === 'tiered' && !limits.value.tiers.has(2);
+  return (config: StreamConfig) => withMoreReplicas(config, lacksTier ? 3 : 2);
 }
 
 /** The change that the temporary settings make safe. */

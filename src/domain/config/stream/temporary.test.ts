@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { realSettingsKey } from '../../base/temporary-settings';
-import { withLimitsRetention, withRealSettings, withSecondReplica } from './temporary';
+import { withLimitsRetention, withMoreReplicas, withRealSettings } from './temporary';
 import { readStreamConfig } from './wire';
 
 const { config } = readStreamConfig({ name: 'S', retention: 'interest', num_replicas: 1, metadata: { team: 'a' } });
@@ -9,10 +9,10 @@ it('temporary Limits retention discards no old message', () => {
   expect(withLimitsRetention(config)).toMatchObject({ retention: 'limits', discard: 'new' });
 });
 
-it.each([withLimitsRetention, withSecondReplica])(
-  'setting back undoes %o, and keeps what was edited meanwhile',
-  (change) => {
-    expect(withRealSettings({ ...change(config), description: 'Orders' })).toEqual({
+it.each([withLimitsRetention(config), withMoreReplicas(config, 2)])(
+  'setting back undoes change %#, and keeps what was edited meanwhile',
+  (changed) => {
+    expect(withRealSettings({ ...changed, description: 'Orders' })).toEqual({
       ...config,
       description: 'Orders',
     });

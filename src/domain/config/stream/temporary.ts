@@ -6,8 +6,8 @@ export function withLimitsRetention(config: StreamConfig): StreamConfig {
   return { ...noting(config, { retention: 'interest', discard: config.discard }), retention: 'limits', discard: 'new' };
 }
 
-export function withSecondReplica(config: StreamConfig): StreamConfig {
-  return { ...noting(config, { replicas: 1 }), replicas: 2 };
+export function withMoreReplicas(config: StreamConfig, replicas: number): StreamConfig {
+  return { ...noting(config, { replicas: 1 }), replicas };
 }
 
 /** Undoes either of the two. Returns the same object if the stream has no temporary settings. */
