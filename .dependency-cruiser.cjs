@@ -60,7 +60,7 @@ const domainFolders = [
   ...within('cluster', 'known-clusters losses verification balance'),
   ...within('cluster', 'meta placement topology lag raft-log failure-impact incidents trends diagnosis'),
   ...within('config', 'schema stream consumer removal form'),
-  ...within('actions', 'commands preconditions audit evacuation balance rules checklists expected'),
+  ...within('actions', 'commands preconditions arrival audit evacuation balance rules checklists expected'),
   ...within('account', 'bodies backup queries'),
   ...within('streaming', 'system move'),
   'runs',

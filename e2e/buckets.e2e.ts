@@ -75,6 +75,7 @@ test('keys are found, written and purged, and writes by other clients appear', a
   await expect.poll(async () => (await keys.get('key.123'))?.string()).toBe('from here');
 
   await page.getByRole('button', { name: 'Purge…' }).click();
+  await dialog.getByLabel('Confirmation').fill('key.123');
   await dialog.getByRole('button', { name: 'Purge key' }).click();
   await expect(dialog).toHaveCount(0, { timeout: 15_000 });
   await expect(state).toHaveAttribute('data-count', '299');
@@ -117,6 +118,7 @@ for (const [megabytes, tag] of [
     expect(digest(await readFile(saved))).toBe(digest(content));
     await expect(page.getByTestId('download-state')).toHaveAttribute('data-state', 'done');
     await page.getByRole('button', { name: 'Delete…' }).click();
+    await dialog.getByLabel('Confirmation').fill('random.bin');
     await dialog.getByRole('button', { name: 'Delete object' }).click();
     await expect(row).toHaveCount(0, { timeout: 15_000 });
   });

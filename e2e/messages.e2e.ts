@@ -104,6 +104,7 @@ test('messages are listed, located, filtered and read; deleted ranges and new me
   await page.getByRole('button', { name: 'Newest first' }).click();
   await page.getByRole('button', { name: 'Delete message…' }).click();
   const dialog = page.getByRole('dialog');
+  await dialog.getByLabel('Confirmation').fill('1201');
   await dialog.getByRole('button', { name: /^Delete message/ }).click();
   await expect(dialog.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
   await dialog.getByRole('button', { name: 'Close' }).last().click();

@@ -89,6 +89,7 @@ export async function showStored(page: Page, world: World, host: Host, witness: 
     await witness.reads(text, 'objectLink', textsOf(main.getByTestId('object-row')), nameInWidth(`texts/${text}`, 32));
     await panel.getByRole('button', { name: 'Delete…' }).click();
     await witness.reads(text, 'confirmTitle', () => dialog.getByRole('heading').innerText(), `Delete ${text}`);
+    await dialog.getByLabel('Confirmation').fill(text);
     await dialog.getByRole('button', { name: 'Delete object' }).click();
     await witness.reads(text, 'hostSummary', () => summaries.at(-1), `deletes object ${text} from bucket APP/texts.`);
     await dialog.getByRole('button', { name: 'Cancel' }).click();

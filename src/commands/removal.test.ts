@@ -3,6 +3,7 @@ import type { Command } from '../domain/actions/commands/command';
 import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
 import { ok } from '../lib/result';
 import { commandSession } from '../testing/command-session';
+import { addStream } from '../testing/scripted-server/cluster';
 import { createCommands } from './create-commands';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
@@ -29,4 +30,30 @@ it('a change that removes messages is sent only if its confirmed plan says so', 
   expect([await session.run(silent), session.changes]).toEqual([notSent, []]);
   await session.run(await session.plan(limitTo(30)));
   expect(session.changes).toEqual(['APP.$JS.API.STREAM.UPDATE.S']);
+});
+
+it.each([
+  ['workqueue', { atLeast: 0, atMost: 100, upstreams: ['Q'] }],
+  ['limits', undefined],
+])('a new mirror of a stream with %s retention removes %o', async (retention, removes) => {
+  const session = await commandSession(createCommands);
+  addStream(session.cluster, 'APP', 'Q', ['n1'], { config: { retention } });
+  await session.clock.advance(20_000);
+  const config = JSON.stringify({ name: 'M', mirror: { name: 'Q' } });
+  const plan = await session.plan({ kind: 'streamCreate', account: accountId('APP'), domain: domainName(''), config });
+  expect([plan.permit, plan.removes]).toEqual([{ kind: 'allowed' }, removes]);
+});
+
+it.each([
+  ['2.14.10', 1, { kind: 'refused', reason: 'consumerReplicasDiffer' }],
+  ['2.14.10', 3, { kind: 'allowed' }],
+  ['2.15.3', 1, { kind: 'allowed' }],
+])('on %s, a switch to Interest retention with an R%i consumer is %o', async (version, replicas, permit) => {
+  const session = await commandSession(createCommands);
+  session.cluster.version = version;
+  session.stream.consumers = ['C'];
+  session.stream.consumerStates?.set('C', { config: { num_replicas: replicas } });
+  await session.clock.advance(60_000);
+  const config = JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, retention: 'interest' });
+  expect((await session.plan({ kind: 'streamUpdate', stream, config })).permit).toEqual(permit);
 });

@@ -1,8 +1,8 @@
 import type { Command } from '../domain/actions/commands/command';
 import type { PreflightResult } from '../domain/actions/commands/preflight';
-import { contentChangeOf } from '../domain/actions/rules/removal';
+import { contentChangesOf, type StreamContentChange } from '../domain/actions/rules/removal';
 import { add, type Count } from '../domain/base/count';
-import { streamPlace, type StreamAddress } from '../domain/base/ids';
+import { streamPlace, type StreamAddress, type StreamKey } from '../domain/base/ids';
 import { ageCutoffs } from '../domain/config/removal/limits';
 import { removalOf, removingFields, type ContentChange } from '../domain/config/removal/removal';
 import { gapCount, type StoredMessages } from '../domain/config/removal/stored-messages';
@@ -17,22 +17,25 @@ const longestList = 2000;
 
 /**
  * Reads what is needed to count the messages that a change removes: nothing if it cannot remove any, and details only
- * if the stream's totals leave the number open. `null`: nothing was read.
+ * if the stream's totals leave the number open. `null`: the stream was not read.
  */
 export async function readStored(
   deps: PipelineDeps,
   command: Command,
   preflight: PreflightResult,
-): Promise<StoredMessages | null> {
+): Promise<ReadonlyMap<StreamKey, StoredMessages | null>> {
   const model = deps.model();
-  const edited = model && contentChangeOf(model, command, preflight);
-  if (edited === null || removalOf(edited.change, null) === undefined) return null;
-  const { stream, change } = edited;
+  const changes = model === null ? [] : contentChangesOf(model, command, preflight);
+  return new Map(await Promise.all(changes.map(async (one) => [one.stream, await readOne(deps, one)] as const)));
+}
+
+async function readOne(deps: PipelineDeps, { stream, change }: StreamContentChange): Promise<StoredMessages | null> {
+  if (removalOf(change, null) === undefined) return null;
   const place = streamPlace(stream);
   const totals = await requestStreamInfo(deps, place, storedMessagesReply);
   if (!totals.ok) return null;
   const rough = removalOf(change, totals.value);
-  return rough === undefined || rough.atLeast === rough.atMost
+  return rough === undefined || rough.atLeast === rough.atMost || change.kind === 'sourcing'
     ? totals.value
     : withDetails(deps, place, change, totals.value);
 }

@@ -1,11 +1,10 @@
-import { mayRemove } from '../contract/command-rights';
 import type { Command, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
 import { deepEqual } from '../domain/base/equality';
 import type { OpError } from '../domain/session/access/errors';
 import type { Result } from '../lib/result';
 import { useAccountNames } from '../state/account/use-account-names';
 import { useStatus } from '../state/engine/use-engine-state';
-import { useLack } from '../state/sign-in/use-person';
+import { useMayRemove } from '../state/sign-in/use-person';
 import { literal } from '../text/literal';
 import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
@@ -46,7 +45,7 @@ export function ConfirmCommandButton({ plan, command, typed, onConfirm }: Confir
   const { t } = useTranslation();
   const nameOf = useAccountNames();
   const wanted = confirmationText(plan);
-  const lacksRight = useLack(mayRemove) !== null && plan.removes !== undefined;
+  const lacksRight = !useMayRemove() && plan.removes !== undefined;
   const refused = lacksRight ? t('removal:needsRight') : describeRefusal(t, plan, command, typed);
   const target = commandTargetName(plan);
   return (

@@ -20,7 +20,7 @@ export function describeEffect(t: Translate, plan: Plan, nameOf: (account: strin
   return {
     ...rest,
     lost: [...describeSideEffect(t, plan), ...lost],
-    risk: [...describeLostPositions(t, plan), ...risk],
+    risk: [...describeLostPositions(t, [plan]), ...risk],
   };
 }
 

@@ -8,7 +8,7 @@ import type { Translate } from '../ui/translate';
 const maxNamesShown = 12;
 
 /** How many messages a change deletes. */
-export function describeRemoval(t: Translate, { atLeast, atMost }: Removal): string {
+function describeRemoval(t: Translate, { atLeast, atMost }: Removal): string {
   if (atMost === null) return t('removal:uncounted');
   if (atLeast === atMost) return t('removal:exactly', { count: atMost });
   if (atLeast === 0) return t('removal:atMost', { count: atMost });
@@ -18,16 +18,21 @@ export function describeRemoval(t: Translate, { atLeast, atMost }: Removal): str
 /** What a change of settings or of a consumer deletes, and why. Purges and deletions have sentences of their own. */
 export function describeSideEffect(t: Translate, { command, removes }: Plan): readonly string[] {
   const { kind } = command;
-  return removes !== undefined && hasSideEffect(kind) ? [describeRemoval(t, removes), t(`removal:why.${kind}`)] : [];
+  if (removes === undefined) return [];
+  const { upstreams } = removes;
+  if (upstreams !== undefined)
+    return [describeRemoval(t, removes), t('removal:upstreams', { streams: nameList(t, upstreams, maxNamesShown) })];
+  return hasSideEffect(kind) ? [describeRemoval(t, removes), t(`removal:why.${kind}`)] : [];
 }
 
 const withSideEffect = ['streamUpdate', 'consumerCreate', 'consumerUpdate', 'consumerDelete', 'consumerReset'] as const;
 const hasSideEffect = (kind: string): kind is (typeof withSideEffect)[number] =>
   withSideEffect.some((one) => one === kind);
 
-export function describeLostPositions(t: Translate, { command, losesPositions }: Plan): readonly string[] {
-  if (losesPositions === undefined) return [];
-  if (command.kind === 'consumerUpdate') return [t('removal:expires')];
-  const names = losesPositions.map((key) => consumerPlace(key).name);
+/** For one plan, or all those of a run. */
+export function describeLostPositions(t: Translate, plans: readonly Plan[]): readonly string[] {
+  const names = plans.flatMap(({ losesPositions = [] }) => losesPositions.map((key) => consumerPlace(key).name));
+  if (names.length === 0) return [];
+  if (plans[0]?.command.kind === 'consumerUpdate') return [t('removal:expires')];
   return [t('removal:positions', { count: names.length, consumers: nameList(t, names, maxNamesShown) })];
 }

@@ -262,6 +262,9 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
       cut: false,
     });
 
+    const again = await value('startJob', { kind: 'upload', args: { ...upload, content: new Blob(['other']) } });
+    expect((await follow(value, again, ended)).end).toMatchObject({ failure: { reason: 'replacementUnconfirmed' } });
+
     const down = await value('startJob', { kind: 'download', args: { ...bucket, entry, name: 'a file.bin' } });
     const { report, end } = await follow(value, down, ended);
     expect(end).toEqual({ kind: 'done' });
@@ -334,7 +337,7 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     const about = (entry: string, body: string | Uint8Array) =>
       outside.jetstream().publish(`$O.files.M.${entry}`, typeof body === 'string' ? bytes(body) : body);
     const upload = async (name: string) => {
-      const args = { ...bucket, name, description: '', content: new Blob([content(300_000)]) };
+      const args = { ...bucket, name, description: '', content: new Blob([content(300_000)]), replaces: true } as const;
       const done = await follow(value, await value('startJob', { kind: 'upload', args }), ended);
       await even('OBJ_files');
       return done;

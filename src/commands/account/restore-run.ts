@@ -7,6 +7,7 @@ import type { ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import type { FileSource } from '../../domain/base/files';
+import { removesUnconfirmed } from '../../domain/base/removal';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { uploadRestoreData, type RestoreUploadFault } from '../../transport/account-restore';
@@ -98,7 +99,8 @@ export class RestoreRun {
   async #send(confirmed: ConfirmedPlan, data: FileSource): Promise<Outcome> {
     const isCancelled = () => this.signal.aborted && !this.#isComplete;
     return runAudited(this.deps, await planNow(this.deps, confirmed.command), (sending) => {
-      const deliver = (fresh: Plan) => {
+      const deliver = async (fresh: Plan): Promise<Outcome | null> => {
+        if (removesUnconfirmed(confirmed, fresh)) return { kind: 'aborted', reason: 'removesMessages' };
         sending(fresh);
         return this.#deliver(fresh, data);
       };

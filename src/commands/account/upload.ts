@@ -31,7 +31,7 @@ async function upload(
   deps: PipelineDeps,
   transport: Transport,
   place: BucketAddress,
-  { stream, name, description, content }: BucketArgs & UploadArgs,
+  { stream, name, description, content, replaces }: BucketArgs & UploadArgs,
   transfer: Transfer,
   signal: AbortSignal,
 ): Promise<AccountQueryFailure | 'done'> {
@@ -39,6 +39,8 @@ async function upload(
   // The old object's chunks are removed afterwards, so its entry must identify them unambiguously.
   const before = await entryAt(transport, place, entry);
   if (!before.ok) return before.error;
+  if (before.value?.deleted === false && replaces !== true)
+    return { kind: 'notSent', reason: 'replacementUnconfirmed' };
   const begun = new Set<string>();
   const listener = {
     begun: (subject: string) => void begun.add(subject),

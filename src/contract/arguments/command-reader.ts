@@ -94,7 +94,7 @@ export const planBasis = shape<PlanBasis>({
 
 /** The engine sends no change that removes messages unless its confirmed plan has this. */
 export const confirmedRemoval = v.exactOptional(
-  limited(shape<Removal>({ atLeast: count, atMost: v.nullable(count) }), mayRemove),
+  limited(shape<Omit<Removal, 'upstreams'>>({ atLeast: count, atMost: v.nullable(count) }), mayRemove),
 );
 
 export const confirmedPlan = shape<ConfirmedPlan>({

@@ -6,10 +6,13 @@ import type { OrphanedChunks } from '../../domain/account/queries/orphaned-chunk
 import type { Count } from '../../domain/base/count';
 import { ofAccount } from '../access';
 import { byKind, count, shape, stream, text } from '../arguments/fields';
+import { limited } from '../arguments/reading';
+import { mayRemove } from '../command-rights';
 import { operation, typed } from '../declare';
 
 const reading = ofAccount('operator', 'messages');
 const writing = ofAccount('operator', 'publish');
+const purging = ofAccount('operator', 'stream-delete');
 const revision = v.nullable(count);
 const keyWrites = { put: 'keyPut', delete: 'keyDelete', purge: 'keyPurge' } as const;
 
@@ -26,11 +29,14 @@ export const bucketsContract = {
     args: shape<KeyWriteArgs>({
       stream,
       key: text,
-      write: byKind<KeyWriteArgs['write']>({
-        put: { value: v.instance(Uint8Array), revision },
-        delete: { revision },
-        purge: { revision },
-      }),
+      write: limited(
+        byKind<KeyWriteArgs['write']>({
+          put: { value: v.instance(Uint8Array), revision },
+          delete: { revision },
+          purge: { revision },
+        }),
+        (rights, { kind }) => kind !== 'purge' || mayRemove(rights),
+      ),
     }),
     value: typed<{ readonly revision: Count | null }>(),
     audit: {
@@ -47,7 +53,7 @@ export const bucketsContract = {
     isShared: true,
   }),
   'query:objectDelete': operation({
-    access: writing,
+    access: purging,
     args: v.object({ stream, entry: text }),
     value: typed<null>(),
     audit: {
@@ -65,7 +71,7 @@ export const bucketsContract = {
   }),
   /** Removes those that are old enough, after checking each again. */
   'query:removeOwnerless': operation({
-    access: writing,
+    access: purging,
     args: v.object({ stream }),
     value: typed<{ readonly left: number }>(),
     audit: 'actions',

@@ -8,6 +8,7 @@ import { confirmedPlan } from '../arguments/command-reader';
 import { byKind, file, files, finite, shape, stream, text, upTo, whole } from '../arguments/fields';
 import { limited } from '../arguments/reading';
 import { failed, outcomeOfFailure, stopped, unconfirmed, type OperationEnding } from '../audit-rule';
+import { mayRemove } from '../command-rights';
 import { operation, typed } from '../declare';
 import { jobAccess, mayStart } from '../job-rights';
 import { publishedHeaders } from './publishing';
@@ -28,7 +29,15 @@ const anyJob = byKind<JobRequest>({
     }),
   },
   keys: { args: shape<JobArgs<'keys'>>({ stream, filter: text }) },
-  upload: { args: shape<JobArgs<'upload'>>({ stream, name: text, description: v.string(), content: file }) },
+  upload: {
+    args: shape<JobArgs<'upload'>>({
+      stream,
+      name: text,
+      description: v.string(),
+      content: file,
+      replaces: v.exactOptional(limited(v.literal(true), mayRemove)),
+    }),
+  },
   download: { args: shape<JobArgs<'download'>>({ stream, entry: text, name: text }) },
   backup: { args: shape<BackupArgs>({ stream, consumers: v.boolean(), check: v.boolean() }) },
   restore: { args: shape<RestoreArgs>({ plan: confirmedPlan, files }) },

@@ -1,4 +1,5 @@
 import type { Count } from './count';
+import type { StreamName } from './ids';
 
 /**
  * How many of the messages that are stored now a change removes. Equal bounds are a count. A change that removes none
@@ -8,6 +9,8 @@ export interface Removal {
   readonly atLeast: Count;
   /** `null`: no upper bound is known. */
   readonly atMost: Count | null;
+  /** The other streams that the messages are in, because the changed stream starts to mirror or source them. */
+  readonly upstreams?: readonly StreamName[];
 }
 
 interface Removing {

@@ -5,6 +5,7 @@ import { formatBytes, formatCount } from '../../text/format';
 import { literal } from '../../text/literal';
 import { formatList } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
+import { describeLostPositions } from '../removal-text';
 
 const maxNamed = 10;
 
@@ -27,6 +28,7 @@ export function describeBulk(t: Translate, action: BulkAction, plans: readonly P
     kind === 'streamScale' && action.replicas === 1 && t('effects:singleReplica'),
     (kind === 'streamPurge' || kind === 'streamDelete') && t('bulk:messagesLost', { count: totals.messagesLost }),
     totals.consumersLost > 0 && t('bulk:consumersLost', { count: totals.consumersLost }),
+    ...describeLostPositions(t, plans),
     totals.uncounted > 0 && t('bulk:uncounted', { count: totals.uncounted }),
   ].filter((sentence) => sentence !== false);
 }

@@ -9,6 +9,7 @@ import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { GuardedButton } from '../guard/guarded-button';
 import { describeQueryFailure } from './failure-text';
+import { useTypedName } from './use-typed-name';
 
 export interface ConfirmDialogProps {
   readonly title: string;
@@ -16,6 +17,8 @@ export interface ConfirmDialogProps {
   readonly body: string;
   readonly warning?: ReactNode;
   readonly confirm: string;
+  /** The name to type, if the operation purges messages. */
+  readonly toType: string | null;
   readonly question: () => HostQuestion;
   /** Runs once per click. The dialog stays open on failure. */
   readonly onConfirm: () => Promise<Result<unknown, AccountQueryFailure | OpError>>;
@@ -23,8 +26,18 @@ export interface ConfirmDialogProps {
 }
 
 /** Confirms an irreversible operation. */
-export function ConfirmDialog({ title, body, warning, confirm, question, onConfirm, onClose }: ConfirmDialogProps) {
+export function ConfirmDialog({
+  title,
+  body,
+  warning,
+  confirm,
+  toType,
+  question,
+  onConfirm,
+  onClose,
+}: ConfirmDialogProps) {
   const { t } = useTranslation();
+  const typed = useTypedName(toType ?? '');
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
   const run = async () => {
@@ -43,7 +56,14 @@ export function ConfirmDialog({ title, body, warning, confirm, question, onConfi
       actions={
         <>
           <Button onClick={onClose}>{t('buckets:cancel')}</Button>
-          <GuardedButton look="danger" disabled={busy} question={question} isDestructive onConfirm={() => void run()}>
+          <GuardedButton
+            look="danger"
+            disabled={busy}
+            refused={typed.refused}
+            question={question}
+            isDestructive
+            onConfirm={() => void run()}
+          >
             {confirm}
           </GuardedButton>
         </>
@@ -53,6 +73,7 @@ export function ConfirmDialog({ title, body, warning, confirm, question, onConfi
         {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
         <p className="text-text-2">{body}</p>
         {warning}
+        {toType !== null && typed.field}
       </div>
     </Dialog>
   );

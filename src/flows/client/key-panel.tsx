@@ -5,7 +5,7 @@ import { isKey, type KeyEntry } from '../../domain/account/queries/buckets';
 import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import { invalidateAccountQuery, useAccountQuery } from '../../state/account/use-account-query';
-import { useMay } from '../../state/sign-in/use-person';
+import { useMay, useMayRemove } from '../../state/sign-in/use-person';
 import { useKeptState } from '../../state/stored/kept-input';
 import { formatBytes, formatCount } from '../../text/format';
 import { formatExact, formatMoment } from '../../text/locale';
@@ -40,6 +40,7 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
   const { t } = useTranslation();
   const [isWriting, setWriting] = useKeptState(`write key\n${stream}\n${name}`, v.boolean(), () => false);
   const mayWrite = useMay('query:keyWrite');
+  const mayPurge = useMayRemove();
   const [removal, setRemoval] = useState<'delete' | 'purge' | null>(null);
   // The watched revision is part of the query, so a change refetches. It is throttled because each fetch creates a
   // consumer.
@@ -99,7 +100,7 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
             {newest !== undefined && isConnected && mayWrite && (
               <>
                 {keyExists && <Button onClick={() => setRemoval('delete')}>{t('buckets:keys.delete')}</Button>}
-                <Button onClick={() => setRemoval('purge')}>{t('buckets:keys.purge')}</Button>
+                {mayPurge && <Button onClick={() => setRemoval('purge')}>{t('buckets:keys.purge')}</Button>}
               </>
             )}
           </div>

@@ -27,6 +27,7 @@ export function KeyRemoveDialog({ stream, name, kind, revision, onClose }: KeyRe
       body={t(`buckets:keys.${kind}Body`)}
       warning={<AckAllNotice stream={stream} />}
       confirm={t(`buckets:keys.${kind}Do`)}
+      toType={kind === 'purge' ? name : null}
       question={() =>
         question(kind === 'purge' ? 'keyPurge' : 'keyDelete', `guard:keyWrite.${kind}`, { name: named(name) })
       }

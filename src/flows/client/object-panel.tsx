@@ -82,6 +82,7 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
           title={t('buckets:objects.deleteTitle', { name: fullName(name) })}
           body={t('buckets:objects.deleteBody')}
           confirm={t('buckets:objects.deleteDo')}
+          toType={name}
           question={() => question('objectDelete', 'guard:objectDelete', { name: named(name) })}
           onConfirm={() => ask('objectDelete', { stream, entry })}
           onClose={() => setDeleting(false)}

@@ -153,7 +153,12 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
         )}
       </div>
       {isUploading && mayUpload && (
-        <UploadDialog stream={stream} known={rows.map(({ name }) => name)} onClose={() => setUploading(false)} />
+        <UploadDialog
+          stream={stream}
+          known={rows.map(({ name }) => name)}
+          isPartial={found === null || found.cut}
+          onClose={() => setUploading(false)}
+        />
       )}
     </Page>
   );

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { StreamKey } from '../../domain/base/ids';
+import { bucketOf } from '../../domain/base/bucket-names';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { invalidateAccountQuery, useAccountQuery, useRunAccountQuery } from '../../state/account/use-account-query';
 import { useJob } from '../../state/actions/use-job';
 import { useMay } from '../../state/sign-in/use-person';
@@ -30,6 +31,7 @@ export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey })
   const found = answer.value;
   if (found === null) return <p className="text-text-2">{t('buckets:objects.orphaned.unknown')}</p>;
   const { old, young, isCut } = found;
+  const { name: streamName } = streamPlace(stream);
   const bytes = formatBytes(old.bytes);
   const remove = async () => {
     const removed = await ask('removeOwnerless', { stream });
@@ -61,6 +63,7 @@ export function OrphanedChunksNotice({ stream }: { readonly stream: StreamKey })
           title={t('buckets:objects.orphaned.removeTitle', { bytes })}
           body={t('buckets:objects.orphaned.removeBody')}
           confirm={t('buckets:objects.orphaned.removeDo')}
+          toType={bucketOf(streamName)?.name ?? streamName}
           question={() => question('removeOwnerless', 'guard:removeOwnerless')}
           onConfirm={remove}
           onClose={() => setRemoving(false)}

@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import {
   isScheduledRollup,
   rolledUpSubjects,
@@ -14,15 +13,14 @@ import { formatList } from '../../text/locale';
 import { fullName } from '../../text/name-label';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
-import { TextField } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { AckAllNotice } from '../ack-all-notice';
 import { GuardedButton } from '../guard/guarded-button';
 import { useQuestion } from '../guard/questions';
-import { isTypedAs } from '../typed-confirmation';
 import { describeQueryFailure } from './failure-text';
+import { useTypedName } from './use-typed-name';
 
 const recountEvery: DurationMs = 3000;
 
@@ -40,8 +38,7 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
   const answer = useAccountQuery('rollupPlan', rollup, { every: recountEvery, keep: false });
   const plan = answer?.ok === true ? answer.value : null;
   const question = useQuestion({ stream });
-  const [typed, setTyped] = useState('');
-  const hint = t('actions:type', { text: literal(name) });
+  const typed = useTypedName(name);
   return (
     <Dialog
       title={t('client:rollup.title', { stream: fullName(name) })}
@@ -54,7 +51,7 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
             <GuardedButton
               look="danger"
               isDestructive
-              refused={isTypedAs(typed, name) ? undefined : hint}
+              refused={typed.refused}
               question={() => question('streamPurge', 'guard:purge', { count: plan.messages })}
               onConfirm={() => onConfirm(plan)}
             >
@@ -81,13 +78,7 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
         )}
         {isScheduledRollup(headers) && <p>{t('client:rollup.scheduled')}</p>}
         {rolledUpSubjects(rollup) !== null && <AckAllNotice stream={stream} />}
-        <TextField
-          label={t('actions:confirmation')}
-          hint={hint}
-          mono
-          value={typed}
-          onChange={(event) => setTyped(event.target.value)}
-        />
+        {typed.field}
       </div>
     </Dialog>
   );

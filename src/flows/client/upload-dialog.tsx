@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { maxDownloadBytes } from '../../domain/account/queries/buckets';
 import type { StreamKey } from '../../domain/base/ids';
 import { useJob } from '../../state/actions/use-job';
+import { useMayRemove } from '../../state/sign-in/use-person';
 import { useKeptState } from '../../state/stored/kept-input';
 import { formatBytes } from '../../text/format';
 import { literal } from '../../text/literal';
@@ -14,16 +15,19 @@ import { useTranslation } from '../../ui/translate';
 import { GuardedButton } from '../guard/guarded-button';
 import { named, useQuestion } from '../guard/questions';
 import { NewVersionNotice } from '../new-version-notice';
+import { useTypedName } from './use-typed-name';
 
 export interface UploadDialogProps {
   readonly stream: StreamKey;
   /** Names of existing objects. */
   readonly known: readonly string[];
+  /** There may be other objects. */
+  readonly isPartial: boolean;
   readonly onClose: () => void;
 }
 
 /** Uploads a file to an object store. The file is read chunk by chunk while it is sent. */
-export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
+export function UploadDialog({ stream, known, isPartial, onClose }: UploadDialogProps) {
   const { t } = useTranslation();
   const form = useId();
   const upload = useJob('upload', stream);
@@ -33,9 +37,14 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
   const isReady = file !== null && name.trim() !== '';
   const limit = formatBytes(maxDownloadBytes);
   const question = useQuestion({ bucket: stream });
+  const isTaken = known.includes(name.trim());
+  const mayReplace = useMayRemove();
+  const typed = useTypedName(name.trim());
+  const replacing = !isTaken ? undefined : mayReplace ? typed.refused : t('removal:needsRight');
   const start = () => {
-    if (!isReady) return;
-    upload.start({ kind: 'upload', args: { stream, name: name.trim(), description, content: file } });
+    if (!isReady || replacing !== undefined) return;
+    const replaces = mayReplace && (isTaken || isPartial) && ({ replaces: true } as const);
+    upload.start({ kind: 'upload', args: { stream, name: name.trim(), description, content: file, ...replaces } });
     onClose();
   };
   return (
@@ -52,7 +61,7 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
             type="submit"
             form={form}
             look="primary"
-            refused={isReady ? undefined : t('buckets:objects.incomplete')}
+            refused={isReady ? replacing : t('buckets:objects.incomplete')}
             question={() => question('objectUpload', 'guard:upload', { name: named(name.trim()) })}
             onConfirm={start}
           >
@@ -85,7 +94,7 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
           label={t('buckets:objects.name')}
           mono
           value={name}
-          {...(known.includes(name.trim()) ? { hint: t('buckets:objects.replaces') } : {})}
+          {...(isTaken ? { hint: t('buckets:objects.replaces') } : {})}
           onChange={(event) => setName(event.target.value)}
         />
         <TextField
@@ -93,6 +102,7 @@ export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
           value={description}
           onChange={(event) => setDescription(event.target.value)}
         />
+        {isTaken && mayReplace && typed.field}
       </form>
     </Dialog>
   );

@@ -118,6 +118,7 @@ function FreeName({ entry: { command }, title }: { readonly entry: RestoreEntry;
           title={title}
           body={t('backup:unfinished.freeBody')}
           confirm={t('backup:unfinished.freeDo')}
+          toType={null}
           question={() => question('freeRestoredName', 'guard:freeRestoredName')}
           onConfirm={() => ask('freeRestoredName', { command })}
           onClose={() => setOpen(false)}

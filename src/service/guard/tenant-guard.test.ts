@@ -4,6 +4,7 @@ import { tenantLimits } from '../../contract/limits';
 import { accountId, type StreamKey } from '../../domain/base/ids';
 import { allOpenConnections, conclaveClientName } from '../../domain/cluster/model/client-list';
 import type { Rights } from '../../domain/session/access/roles';
+import type { Scope } from '../../domain/session/access/scopes';
 import { ok } from '../../lib/result';
 import { fakeClock } from '../../testing/fakes/fake-clock';
 import { PageGuard } from './page-guard';
@@ -101,6 +102,24 @@ it('a message that removes others needs the scope of a purge', () => {
     expect(send({ role: 'operator', scopes: ['publish'] }, header)).toEqual(['notAvailable', 'notAvailable']);
     expect(send({ role: 'operator', scopes: ['publish', 'stream-delete'] }, header)).toEqual(['pass', 'pass']);
   }
+});
+
+it('purging a key, and deleting or replacing an object, need the scope of a purge', () => {
+  const stream = '\nOWN\nS';
+  const upload = { stream, name: 'a', description: '', content: new Blob([]) };
+  const send = (...scopes: Scope[]) => {
+    const { query } = pageOf({ role: 'operator', scopes });
+    return [
+      query('keyWrite', { stream, key: 'k', write: { kind: 'delete', revision: null } }),
+      query('startJob', { kind: 'upload', args: upload }),
+      query('keyWrite', { stream, key: 'k', write: { kind: 'purge', revision: null } }),
+      query('startJob', { kind: 'upload', args: { ...upload, replaces: true } }),
+      query('objectDelete', { stream, entry: 'YQ==' }),
+      query('removeOwnerless', { stream }),
+    ].map((answer) => answer === 'pass');
+  };
+  expect(send('publish')).toEqual([true, true, false, false, false, false]);
+  expect(send('publish', 'stream-delete')).not.toContain(false);
 });
 
 it('an account that has used up its actions gets no more from a new page, and holds up nobody else', async () => {

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
-import { mayRun } from '../../contract/command-rights';
+import { mayRemove, mayRun } from '../../contract/command-rights';
 import { may, type Operation } from '../../contract/contract';
 import type { CommandKind } from '../../domain/actions/commands/command';
 import { lackOf, rightsOf, type Grants, type Lack, type Need } from '../../domain/session/access/grants';
@@ -62,4 +62,9 @@ export function useLack(need: Need): Lack | null {
 export function useMissingRole(operation: Operation): Role | null {
   const lack = useLack((rights) => may(rights, operation));
   return lack?.kind === 'role' ? lack.role : null;
+}
+
+export function useMayRemove(): boolean {
+  const rights = useRights();
+  return rights !== null && mayRemove(rights);
 }

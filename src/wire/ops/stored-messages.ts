@@ -1,5 +1,5 @@
 import { gapCount, type StoredMessages } from '../../domain/config/removal/stored-messages';
-import { counter, entries, field, fields, list, optional } from '../decode';
+import { counter, entries, field, fields, list, optional, text } from '../decode';
 import { apiFamily } from '../family';
 import { storedOf } from '../stored';
 
@@ -12,6 +12,7 @@ export const storedMessagesReply = apiFamily<StoredMessages>('STREAM.INFO', (rep
   const bySubject = new Map(optional(state, 'subjects', subjects, []));
   return {
     ...stored,
+    retention: optional(field(reply, 'config', fields), 'retention', text, 'limits'),
     ...(gaps.length === gapCount(stored) && { gaps }),
     ...(bySubject.size > 0 && bySubject.size >= stored.subjectCount && { bySubject }),
   };

@@ -35,6 +35,8 @@ export interface UploadArgs {
   readonly name: string;
   readonly description: string;
   readonly content: FileSource;
+  /** It may replace an object of this name, which purges that object's chunks. */
+  readonly replaces?: true;
 }
 
 export type JobId = number;

@@ -32,7 +32,10 @@ export type AccountQueryFailure =
   /** The user lacks permission. */
   | { readonly kind: 'denied' }
   /** Conclave itself refuses a write. */
-  | { readonly kind: 'notSent'; readonly reason: AuditRefusal | SubjectRefusal | 'rollupUnconfirmed' }
+  | {
+      readonly kind: 'notSent';
+      readonly reason: AuditRefusal | SubjectRefusal | 'rollupUnconfirmed' | 'replacementUnconfirmed';
+    }
   /** A name cannot be used in a subject. */
   | { readonly kind: 'unsendable' }
   /** An object store in another domain listens on the same subjects, and a write would change both. */

@@ -1,4 +1,4 @@
-import type { AccountId, DomainName } from '../../base/ids';
+import type { AccountId, DomainName, StreamKey } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
 import { allAtLeast, type Version } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
@@ -21,8 +21,8 @@ export interface PermitContext {
   readonly apiPrefix: (account: AccountId, domain: DomainName) => readonly string[] | null;
   /** What was asked for this command alone; see {@link Action.preflight}. */
   readonly preflight?: PreflightResult;
-  /** What was read to count the messages that the command removes; `null` if nothing was. */
-  readonly stored?: StoredMessages | null;
+  /** What was read to count the messages that the command removes. */
+  readonly stored?: ReadonlyMap<StreamKey, StoredMessages | null>;
   /** What verifying replicas has found. */
   readonly comparisons?: Comparisons | undefined;
 }

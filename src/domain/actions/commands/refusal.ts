@@ -132,6 +132,8 @@ export type RefusalReason =
   | 'notPinned'
   /** The deliver policy does not allow starting at that sequence. */
   | 'resetNotAllowed'
+  /** Interest retention needs every consumer to have the stream's replica count. */
+  | 'consumerReplicasDiffer'
   /** Just before sending, the change would remove messages, although the confirmed plan did not. */
   | 'removesMessages';
 

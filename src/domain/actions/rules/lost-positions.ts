@@ -8,10 +8,10 @@ import type { Plan } from '../commands/command';
 import { isOn } from './server-loss';
 
 /**
- * From this version on, a durable consumer's state is replicated to its new server. Older ones copy only its delivered
+ * From this version on, a consumer's state is replicated to its new server when its stream is scaled down. Older ones copy only its delivered
  * sequence and ack floor, so its outstanding acks are never redelivered.
  */
-const consumersMigrateSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
+export const consumersMigrateSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
 
 /** Names the consumers whose position a change can lose, other than those that it deletes or resets on purpose. */
 export function withLostPositions(plan: Plan, model: ClusterModel, context: PermitContext): Plan {
@@ -36,14 +36,11 @@ function lostPositions(plan: Plan, model: ClusterModel, { preflight }: PermitCon
   if (!('stream' in command)) return [];
   const comparison = preflight?.kind === 'streamAgainst' ? preflight.comparison : null;
   const size = effect.kind === 'replicasChange' ? effect.to : comparison?.moves === true ? comparison.replicas : null;
-  if (size === null || size > basis.members.length) return [];
-  // The servers choose which replicas go. They keep the leader's, unless the whole stream is placed anew.
-  const isPlacedAnew = size === basis.members.length && comparison !== null;
-  const leaving = basis.members.filter((server) => isPlacedAnew || server !== basis.leader);
-  const most = isPlacedAnew ? 1 : basis.members.length - size;
-  const migrate = allServersSupport(model, consumersMigrateSince);
-  const moved = confinedTo(model, command.stream, leaving, most);
-  return keysOf(moved.filter(({ config }) => !migrate || config?.durable !== true));
+  const dropped = basis.members.length - (size ?? Infinity);
+  if (dropped <= 0 || allServersSupport(model, consumersMigrateSince)) return [];
+  // The servers choose which replicas go, and keep the leader's.
+  const followers = basis.members.filter((server) => server !== basis.leader);
+  return keysOf(confinedTo(model, command.stream, followers, dropped));
 }
 
 /** The stream's consumers that have at most `most` replicas, all of them on these servers. */

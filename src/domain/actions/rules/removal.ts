@@ -1,9 +1,14 @@
 /** Applies the calculation in `config/removal` to every kind of command. */
 import { add } from '../../base/count';
-import { consumerPlace, type StreamKey } from '../../base/ids';
+import { deepEqual } from '../../base/equality';
+import { consumerPlace, streamKey, streamName, streamPlace, type StreamKey } from '../../base/ids';
 import type { Removal } from '../../base/removal';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { removalByPurge, removalOf, uncounted, type ContentChange } from '../../config/removal/removal';
+import { readRequestedConfig } from '../../config/schema/compare-config';
+import type { StreamConfig } from '../../config/stream/fields';
+import { readStreamConfig } from '../../config/stream/wire';
+import { accountAndDomainOf } from '../commands/account-of';
 import type { PermitContext } from '../commands/action';
 import type { Command, Plan } from '../commands/command';
 import { noPreflightResult, type PreflightResult } from '../commands/preflight';
@@ -18,15 +23,27 @@ export function withRemoval(plan: Plan, model: ClusterModel, context: PermitCont
 }
 
 function removalIn({ command, effect }: Plan, model: ClusterModel, context: PermitContext): Removal | undefined {
-  const { preflight = noPreflightResult, stored = null } = context;
+  const { preflight = noPreflightResult, stored } = context;
   if (command.kind === 'streamPurge') return purgeRemoval(command, preflight);
   if (command.kind === 'streamDelete') return purgeRemoval(everything, preflight);
   if (command.kind === 'messageDelete') return { atLeast: 1, atMost: 1 };
   // What a dead server holds cannot be read.
   if (effect.kind === 'serverGoes')
     return effect.lost.length + effect.unknownAccounts.length > 0 ? uncounted : undefined;
-  const edited = contentChangeOf(model, command, preflight);
-  return edited === null ? undefined : removalOf(edited.change, stored);
+  const removals = contentChangesOf(model, command, preflight).flatMap(({ stream, change }) => {
+    const removal = removalOf(change, stored?.get(stream) ?? null);
+    if (removal === undefined) return [];
+    return change.kind === 'sourcing' ? [{ ...removal, upstreams: [streamPlace(stream).name] }] : [removal];
+  });
+  return removals.length === 0 ? undefined : removals.reduce(together);
+}
+
+function together(a: Removal, b: Removal): Removal {
+  return {
+    atLeast: add(a.atLeast, b.atLeast),
+    atMost: a.atMost === null || b.atMost === null ? null : add(a.atMost, b.atMost),
+    upstreams: [...(a.upstreams ?? []), ...(b.upstreams ?? [])],
+  };
 }
 
 export function purgeRemoval({ filter, upToSequence, keep }: Purge, preflight: PreflightResult | undefined) {
@@ -36,21 +53,45 @@ export function purgeRemoval({ filter, upToSequence, keep }: Purge, preflight: P
 }
 
 /** A change whose effect on a stream depends on the messages that it stores. */
-interface StreamContentChange {
+export interface StreamContentChange {
   readonly stream: StreamKey;
   readonly change: ContentChange;
 }
 
-/** `null`: the command changes no setting and no consumer's position, or is refused because too little is known. */
-export function contentChangeOf(
+/** At most one for each stream. None if the command is refused because too little is known. */
+export function contentChangesOf(
   model: ClusterModel,
   command: Command,
   preflight: PreflightResult,
-): StreamContentChange | null {
+): readonly StreamContentChange[] {
   const stream = 'consumer' in command ? consumerPlace(command.consumer).stream : 'stream' in command && command.stream;
-  if (stream === false) return null;
-  const change = changeOf(command, preflight, model.streams.get(stream)?.config?.retention ?? null);
-  return change && { stream, change };
+  const change = stream && changeOf(command, preflight, retentionOf(model, stream));
+  return [...(stream && change ? [{ stream, change }] : []), ...newUpstreams(model, command, preflight)];
+}
+
+function retentionOf(model: ClusterModel, stream: StreamKey): string | null {
+  return model.streams.get(stream)?.config?.retention ?? null;
+}
+
+/** An upstream in another account or domain cannot be read. */
+function newUpstreams(model: ClusterModel, command: Command, preflight: PreflightResult) {
+  const place = accountAndDomainOf(command);
+  if (preflight.kind !== 'streamAgainst' || preflight.comparison.body === null || place === null) return [];
+  const present = localSources(preflight.edit?.before);
+  const requested = localSources(readRequestedConfig(preflight.comparison.body, readStreamConfig).reading?.config);
+  const added = requested.filter((source) => !present.some((one) => deepEqual(one, source)));
+  return [...new Map(added.map((source) => [source.name, source])).values()].flatMap(
+    (source): StreamContentChange[] => {
+      const stream = streamKey(place.domain, place.account, streamName(source.name));
+      const change = { kind: 'sourcing', retention: retentionOf(model, stream), source } as const;
+      return model.streams.has(stream) ? [{ stream, change }] : [];
+    },
+  );
+}
+
+function localSources(config: StreamConfig | undefined) {
+  const sources = config === undefined ? [] : [...(config.mirror === null ? [] : [config.mirror]), ...config.sources];
+  return sources.filter(({ external }) => external === null);
 }
 
 function changeOf(command: Command, preflight: PreflightResult, retention: string | null): ContentChange | null {

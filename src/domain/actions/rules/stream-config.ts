@@ -1,9 +1,16 @@
 import { streamKey, streamName, type StreamKey } from '../../base/ids';
 import { isSystemMade } from '../../base/system-streams';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
+import { consumersOf } from '../../cluster/model/stream-consumers';
 import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import type { ConfigComparison } from '../../config/schema/compare-config';
-import { commonRefusal, type Action, type PermitContext, type Verification } from '../commands/action';
+import {
+  allServersSupport,
+  commonRefusal,
+  type Action,
+  type PermitContext,
+  type Verification,
+} from '../commands/action';
 import type { Command, Effect } from '../commands/command';
 import { nameInConfig } from '../commands/config-name';
 import { noPreflightResult, type PreflightResult } from '../commands/preflight';
@@ -13,6 +20,7 @@ import { basisOf, isChanging, isCopied, peersOf } from '../preconditions/group';
 import { administrationRefusal } from './administration';
 import { assetPlan, configRefusal, type AssetParts } from './asset';
 import { forwardsToServers } from './forwarding';
+import { consumersMigrateSince } from './lost-positions';
 import { replicasRefusal } from './stream-scale';
 
 type StreamCreateCommand = Extract<Command, { kind: 'streamCreate' }>;
@@ -170,6 +178,8 @@ function updateRefusal(
   if (comparison.seals && isSystemMade(key)) return 'systemMade';
   // A stream that is set back to Interest retention too early would lose messages on the replicas that are still new.
   if ((comparison.moves || switchesInterest(comparison)) && isChanging(stream)) return 'changing';
+  if (switchesInterest(comparison) && hasOddConsumer(model, stream, comparison, context))
+    return 'consumerReplicasDiffer';
   if (!comparison.moves) return null;
   if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
   if (comparison.replicas === comparison.replicasNow) return null;
@@ -179,6 +189,22 @@ function updateRefusal(
 /** The retention can only be changed between Limits and Interest. */
 function switchesInterest({ changes }: ConfigComparison): boolean {
   return changes.some(({ field }) => field === 'retention');
+}
+
+/**
+ * Before 2.15, only the leader rejects a switch to Interest retention for this. The other replicas apply it, and remove
+ * the messages of the consumers that they do not host.
+ */
+function hasOddConsumer(
+  model: ClusterModel,
+  stream: StreamModel,
+  { replicas }: ConfigComparison,
+  { stored }: PermitContext,
+): boolean {
+  if (stream.config?.retention === 'interest' || allServersSupport(model, consumersMigrateSince)) return false;
+  // The model may not have the settings of a new consumer yet, and the list is read only for a stream with messages.
+  const consumers = [...consumersOf(model, stream.key), ...(stored?.get(stream.key)?.consumers ?? [])];
+  return consumers.some(({ config }) => config !== null && config.replicas !== 0 && config.replicas !== replicas);
 }
 
 function changesEffect(comparison: ConfigComparison | null): Effect {

@@ -1,6 +1,7 @@
 /** What a change to a consumer removes from a stream with Interest or Work Queue retention. */
 import { add, compare, max, min, subtract, type Count } from '../../base/count';
 import { filtersOf, nameOfConsumer, type ConsumerConfig } from '../consumer/fields';
+import type { StreamSourceConfig } from '../stream/source-fields';
 import {
   attemptsOf,
   covers,
@@ -66,6 +67,15 @@ export function byReset(stored: StoredMessages, consumer: ConsumerState, to: Cou
 export function byCreation({ messages, consumerCount }: StoredMessages, config: ConsumerConfig): Bounds {
   const keepsAll = config.deliverPolicy === 'all' && covers(filtersOf(config), everything) && !expires(config);
   return consumerCount > 0 || keepsAll ? none : upTo(messages);
+}
+
+/** A mirror or a source acknowledges what it copies. Under Interest retention, the stream's consumers still keep theirs. */
+export function bySourcing(
+  { messages, consumerCount }: StoredMessages,
+  source: StreamSourceConfig,
+  isQueue: boolean,
+): Bounds {
+  return isQueue || consumerCount === 0 || source.consumer !== null ? upTo(messages) : none;
 }
 
 /** A changed setting of a consumer, and the most that it removes. None of them is sure to remove anything at once. */

@@ -4,7 +4,8 @@ import type { Removal } from '../../base/removal';
 import type { ConsumerConfig } from '../consumer/fields';
 import type { StreamEdit } from '../stream/diff';
 import type { StreamField } from '../stream/fields';
-import { byCreation, byDeletion, byReset, consumerCauses } from './consumers';
+import type { StreamSourceConfig } from '../stream/source-fields';
+import { byCreation, byDeletion, byReset, bySourcing, consumerCauses } from './consumers';
 import { withoutInterest } from './interest';
 import { limitCauses, type Cause } from './limits';
 import {
@@ -26,6 +27,8 @@ export type ContentChange =
   | ({ readonly retention: string | null } & ConsumerChange);
 
 type ConsumerChange =
+  /** Another stream starts to mirror or source this one. */
+  | { readonly kind: 'sourcing'; readonly source: StreamSourceConfig }
   | { readonly kind: 'consumerCreate'; readonly config: ConsumerConfig }
   | { readonly kind: 'consumerUpdate'; readonly consumer: ConsumerState; readonly after: ConsumerConfig }
   | { readonly kind: 'consumerDelete'; readonly consumer: ConsumerState | null }
@@ -35,7 +38,7 @@ export const uncounted: Removal = { atLeast: 0, atMost: null };
 
 /** `stored`: `null` if the stream was not read. The result is `undefined` only if no message is removed. */
 export function removalOf(change: ContentChange, stored: StoredMessages | null): Removal | undefined {
-  const count = counterOf(change);
+  const count = counterOf(change, stored?.retention);
   if (count === null) return undefined;
   return stored === null ? uncounted : asRemoval(count(stored));
 }
@@ -65,15 +68,18 @@ export function removalByPurge(purge: Purge, stored: SequenceRange): Removal | u
 }
 
 /** `null`: whatever the stream holds, the change removes none of it. */
-function counterOf(change: ContentChange): ((stored: StoredMessages) => Bounds) | null {
+function counterOf(change: ContentChange, reported?: string): ((stored: StoredMessages) => Bounds) | null {
   if (change.kind === 'streamUpdate') {
     const causes = causesOf(change);
     return causes.length === 0 ? null : (stored) => together(causes, stored);
   }
-  if (change.retention === 'limits') return null;
+  const retention = reported ?? change.retention;
+  if (retention === 'limits') return null;
   // An unknown retention is taken for Interest, under which the most is removed.
-  const isQueue = change.retention === 'workqueue';
+  const isQueue = retention === 'workqueue';
   switch (change.kind) {
+    case 'sourcing':
+      return (stored) => bySourcing(stored, change.source, isQueue);
     case 'consumerCreate':
       return isQueue ? null : (stored) => byCreation(stored, change.config);
     case 'consumerDelete':

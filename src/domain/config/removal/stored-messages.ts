@@ -12,6 +12,8 @@ export interface ConsumerState {
 
 /** What is known about a stream's messages. Each optional part takes a request of its own, and narrows the bounds. */
 export interface StoredMessages extends StoredData {
+  /** As reported together with the totals. */
+  readonly retention?: string;
   /** The sequences between the first and the last that have no message. */
   readonly gaps?: readonly Count[];
   readonly bySubject?: ReadonlyMap<string, Count>;

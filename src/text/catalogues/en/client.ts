@@ -35,6 +35,7 @@ export default {
   notSent: {
     serverSubject: 'Conclave does not publish to the servers’ own subjects, such as the JetStream API.',
     foreignSubject: 'This subject matches none of the stream’s subjects. Use one that does.',
+    replacementUnconfirmed: 'Nothing was sent: an object with this name exists, and replacing it was not confirmed.',
     rollupUnconfirmed:
       'Nothing was sent: this message would purge others, which was not confirmed for the stream as it is now. Publish it again.',
     auditNotTaken:

@@ -92,6 +92,8 @@ export default {
   untilPassed: 'That time is in the past, according to the server’s clock.',
   notPinned: 'The group is not pinned to any client.',
   resetNotAllowed: 'The consumer’s deliver policy does not allow it to start at this sequence.',
+  consumerReplicasDiffer:
+    'Interest retention needs every consumer to have as many replicas as the stream. Change the replicas of its consumers first.',
   removesMessages: 'The change would now delete messages, which your review did not show. Review the action again.',
   planChanged: 'The leader, peers or configuration changed during your review. Review the action again.',
 } as const;

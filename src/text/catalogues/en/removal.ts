@@ -16,6 +16,8 @@ export default {
     consumerReset:
       'The stream does not keep acknowledged messages. The reset acknowledges all those before the new position, including any that reached the maximum number of deliveries.',
   },
+  upstreams:
+    'Messages are deleted from {{streams}} once this stream has copied them, because acknowledged messages are not kept there.',
   needsRight: 'This change deletes messages, so it needs the right to purge.',
   positions_one:
     'Consumer {{consumers}} can lose its position, because its only replicas are on servers that may leave. It can then skip messages or deliver them again.',

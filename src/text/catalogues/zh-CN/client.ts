@@ -32,6 +32,7 @@ export default {
   notSent: {
     serverSubject: 'Conclave 不会向服务器自身的主题（如 JetStream API）发布消息。',
     foreignSubject: '该主题与此流的主题均不匹配。请改用匹配的主题。',
+    replacementUnconfirmed: '未发送任何内容：已存在同名对象，且尚未确认替换。',
     rollupUnconfirmed: '未发送任何内容：此消息会清除其他消息，但尚未针对流的当前状态确认。请重新发布。',
     auditNotTaken: '未发送任何内容：此部署要求写入审计记录，但审计流未接受该记录。请检查审计流及其发布权限。',
     auditNotSaved: '未发送任何内容：无法保存审计记录。请检查服务的磁盘空间，或一分钟后重试。',

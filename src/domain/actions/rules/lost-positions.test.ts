@@ -1,0 +1,45 @@
+import { expect, it } from 'vitest';
+import { aCluster, aConsumer, at } from '../../../testing/builders';
+import { modelOf } from '../../../testing/replay';
+import { accountId, consumerPlace, domainName, serverName, streamKey, streamName } from '../../base/ids';
+import { defaultMaxAge } from '../commands/action';
+import type { Command } from '../commands/command';
+import { planCommand } from './actions';
+
+const domain = domainName('');
+const stream = streamKey(domain, accountId('APP'), streamName('S'));
+const servers = ['n1', 'n2', 'n3'];
+
+/** `S` is led by n1, and each of its servers has an R1 consumer of the server's name. */
+function lostBy(command: Command, version: string) {
+  const cluster = servers
+    .reduce((all, name) => all.withServer(name, { version }), aCluster())
+    .withStream('S', servers, { config: true });
+  const placements = servers.map((name) => {
+    const group = { cluster: null, leader: serverName(name), replicas: [], raftGroup: null, leaderSince: null };
+    const consumers = [aConsumer(name, { group: { ...group, desired: null } })];
+    return cluster.changeStream('S', { consumers, consumerCount: 1 }).placementOf(name, 20);
+  });
+  const model = modelOf([...cluster.liveness(0), ...cluster.statsz(10), ...placements], 200);
+  const context = { readOnly: false, now: at(200), maxAge: defaultMaxAge, apiPrefix: () => ['$JS', 'API'] };
+  return planCommand(model, command, context).losesPositions?.map((key) => consumerPlace(key).name);
+}
+
+const n3 = serverName('n3');
+const givenUp = { streams: 0, accounts: [] };
+
+it.each<[string, Command, string, readonly string[] | undefined]>([
+  ['removing a peer', { kind: 'streamPeerRemove', stream, server: n3 }, '2.15.3', ['n3']],
+  [
+    'removing a server',
+    { kind: 'serverRemove', domain, target: { kind: 'server', name: n3 }, givenUp },
+    '2.15.3',
+    ['n3'],
+  ],
+  ['scaling down on older servers', { kind: 'streamScale', stream, replicas: 1 }, '2.14.10', ['n2', 'n3']],
+  ['scaling down on 2.15', { kind: 'streamScale', stream, replicas: 1 }, '2.15.3', undefined],
+  ['scaling up', { kind: 'streamScale', stream, replicas: 5 }, '2.14.10', undefined],
+  ['moving a replica', { kind: 'streamMove', stream, from: n3 }, '2.14.10', undefined],
+])('%s names the consumers that can lose their position', (_, command, version, names) => {
+  expect(lostBy(command, version)).toEqual(names);
+});

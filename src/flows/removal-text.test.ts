@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import type { Plan } from '../domain/actions/commands/command';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
+import type { Removal } from '../domain/base/removal';
+import { localMs } from '../domain/base/time';
+import { englishTranslator } from '../testing/messages';
+import { confirmationText } from './command-text';
+import { describeEffect } from './effect-text';
+import { commandQuestion } from './guard/questions';
+
+const consumer = consumerKey(streamKey(domainName(''), accountId('APP'), streamName('S')), consumerName('C'));
+const reset: Plan = {
+  command: { kind: 'consumerReset', consumer, sequence: 30 },
+  effect: { kind: 'consumerResets', to: 30, before: null },
+  ...{ basis: { leader: null, members: [] }, permit: { kind: 'allowed' }, request: null, cli: '', madeAt: localMs(0) },
+};
+
+it.each<[Removal, string]>([
+  [{ atLeast: 29, atMost: 29 }, 'Permanently deletes 29 messages.'],
+  [{ atLeast: 3, atMost: 2900 }, 'Permanently deletes between 3 and 2,900 messages.'],
+  [{ atLeast: 0, atMost: 29 }, 'Can permanently delete up to 29 messages.'],
+  [{ atLeast: 0, atMost: null }, 'Can permanently delete an unknown number of messages.'],
+])('a change that removes %o says so, also to a host, and asks for a name', async (removes, sentence) => {
+  const t = await englishTranslator();
+  const plan = { ...reset, removes };
+  expect(describeEffect(t, plan, String).lost?.[0]).toBe(sentence);
+  expect(commandQuestion(t, plan, String).summary).toContain(sentence);
+  expect(confirmationText(plan)).toBe('C');
+});
+
+it('the same change needs no name if it removes nothing', async () => {
+  expect(describeEffect(await englishTranslator(), reset, String).lost).toEqual([]);
+  expect(confirmationText(reset)).toBeNull();
+});
