@@ -5,6 +5,7 @@ import { err, ok, type Result } from '../lib/result';
 import type { ServerLink } from './link';
 import { onAbort } from './listeners';
 import { MsgHdrsImpl } from './nats-library';
+import { openReplyInbox } from './shared-inbox';
 import { subject as build, tokens, type Subject } from './subject';
 import type { Transport, TransportError, Unsubscribe } from './transport';
 
@@ -108,18 +109,18 @@ export function sendOnce(
   const { link } = connected.value;
   return once<Result<Uint8Array, TransportError>>((end) => {
     const unknown = () => end(err({ code: 'outcomeUnknown' }));
-    const inbox = transport.inbox();
+    const inbox = openReplyInbox(link, transport.inbox(), {
+      message: ({ noResponders, payload }) => end(noResponders ? err({ code: 'noResponders' }) : ok(payload)),
+      // The message may still have arrived. Only the response cannot come back.
+      denied: unknown,
+    });
     const undo = [
-      link.subscribe(inbox, {
-        message: ({ noResponders, payload }) => end(noResponders ? err({ code: 'noResponders' }) : ok(payload)),
-        // The message may still have arrived. Only the response cannot come back.
-        denied: unknown,
-      }),
+      inbox.close,
       link.onDenied((denied) => denied === message.subject && end(err({ code: 'denied', operation: 'publish' }))),
       link.onEnd(unknown),
       clock.after(deadlineMs, unknown),
     ];
-    const error = publishOver(transport, connected.value, message, inbox);
+    const error = publishOver(transport, connected.value, message, inbox.subject);
     if (error !== null) end(err(error));
     return undo;
   });

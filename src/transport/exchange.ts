@@ -3,6 +3,7 @@ import type { DurationMs, LocalMs } from '../domain/base/time';
 import { err, ok, type Result } from '../lib/result';
 import { Deadline } from './deadline';
 import type { LinkMessage, ServerLink } from './link';
+import { openReplyInbox } from './shared-inbox';
 import { afterReading } from './silence';
 import type { StateHolder } from './state';
 import type { Subject } from './subject';
@@ -15,6 +16,7 @@ const lateWindow: DurationMs = 10_000;
 /** What one exchange needs from its environment. */
 export interface ExchangeContext {
   readonly link: ServerLink;
+  /** For a link without a shared inbox. */
   readonly inbox: Subject;
   readonly states: StateHolder;
   readonly clock: Clock;
@@ -24,7 +26,7 @@ export interface ExchangeContext {
 }
 
 /**
- * Sends one request and collects the replies on an inbox of its own, so that late replies never enter another round.
+ * Sends one request and collects the replies on a subject of its own, so that late replies never enter another round.
  */
 export function exchange(
   context: ExchangeContext,
@@ -42,6 +44,7 @@ class Exchange {
   readonly #undo: (() => void)[] = [];
   readonly #deadline: Deadline;
   #closeInbox: () => void = () => undefined;
+  #isSubscription = false;
   #interrupted: boolean;
   #isLinkSilent = false;
   #complete = false;
@@ -70,10 +73,12 @@ class Exchange {
     const { gzip = false, signal, enough } = this.options;
     const aborted = () => this.#fail({ code: 'aborted' });
     const finish = () => this.#finish();
-    this.#closeInbox = link.subscribe(inbox, {
+    const replies = openReplyInbox(link, inbox, {
       message: (message) => this.#take(message),
       denied: () => this.#fail({ code: 'denied', operation: 'subscribe' }),
     });
+    this.#closeInbox = replies.close;
+    this.#isSubscription = replies.isSubscription === true;
     this.#setDeadline();
     this.#undo.push(
       link.onDenied((denied) => denied === subject && this.#fail({ code: 'denied', operation: 'publish' })),
@@ -93,7 +98,7 @@ class Exchange {
     this.#undo.push(() => signal?.removeEventListener('abort', aborted));
     enough?.addEventListener('abort', finish);
     this.#undo.push(() => enough?.removeEventListener('abort', finish));
-    link.publish({ subject, body, reply: inbox, gzip });
+    link.publish({ subject, body, reply: replies.subject, gzip });
   }
 
   #setDeadline(): void {
@@ -156,12 +161,17 @@ class Exchange {
   #finish(): void {
     if (this.#over) return;
     this.#end();
-    if (this.options.late?.isPossible() === true) this.#linger();
+    if (this.options.late?.isPossible() === true && !this.#mayBeRefused) this.#linger();
     else this.#closeInbox();
     const conclude = () => this.resolve(this.#conclusion());
     // Completed by the reply that is being decompressed, so there is nothing to wait for.
     if (this.#complete) conclude();
     else void this.#unpacking.then(conclude);
+  }
+
+  /** Silence then says nothing about the servers, and the next request needs the subscription. */
+  get #mayBeRefused(): boolean {
+    return this.#isSubscription && this.context.link.isLimited;
   }
 
   #linger(): void {
@@ -175,7 +185,7 @@ class Exchange {
 
   #conclusion(): Result<Gathered, TransportError> {
     if (this.#replies.length === 0 && this.#damaged.length === 0) {
-      return err({ code: this.#interrupted ? 'interrupted' : 'timeout' });
+      return err({ code: this.#interrupted || this.#mayBeRefused ? 'interrupted' : 'timeout' });
     }
     return ok({
       replies: this.#replies,

@@ -11,6 +11,12 @@ export interface ServerLink {
   readonly maxPayload: number;
   /** The client library's own connection, for the client operations in `account-client`. */
   readonly native: NatsConnection | null;
+  /** Not for pulled messages, which arrive under their own subjects. */
+  readonly sharedInbox?: { open(handler: LinkHandler): ReplyInbox | null };
+  /** The server has refused a subscription on this link, because the connection had as many as it may. */
+  readonly isLimited: boolean;
+  /** Calls `listener` for each such refusal. The server does not say which subscription it was. */
+  onLimit(listener: () => void): Unsubscribe;
   publish(message: Outgoing): void;
   subscribe(subject: Subject, handler: LinkHandler): Unsubscribe;
   /** Resolves when a PING is answered. Rejects if the link ends first. */
@@ -23,6 +29,13 @@ export interface ServerLink {
   onEnd(listener: (problem: LinkProblem | null) => void): Unsubscribe;
   /** Ends the link without waiting for the server. */
   drop(): void;
+}
+
+export interface ReplyInbox {
+  readonly subject: Subject;
+  readonly close: Unsubscribe;
+  /** It counts towards the limit on subscriptions. */
+  readonly isSubscription?: true;
 }
 
 export interface Outgoing {

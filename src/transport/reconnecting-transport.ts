@@ -6,9 +6,12 @@ import { randomId } from '../lib/random-id';
 import { err, ok, type Result } from '../lib/result';
 import { exchange } from './exchange';
 import type { Dial, ServerLink } from './link';
+import { LinkSubscriptions } from './link-subscriptions';
+import { Listeners } from './listeners';
 import type { Reconnector } from './reconnector';
 import { subject as build, type Subject } from './subject';
 import type {
+  AnsweredRequest,
   ChangeOptions,
   ConnectedServer,
   Gathered,
@@ -37,6 +40,9 @@ export class ReconnectingTransport implements Transport {
   readonly #keeper: Reconnector;
   readonly #options: ReconnectingTransportOptions;
   readonly #subscriptions = new Set<Subscription>();
+  readonly #ofLinks = new WeakMap<ServerLink, LinkSubscriptions>();
+  readonly #answered = new Listeners<[request: AnsweredRequest]>();
+  readonly onAnswered = this.#answered.on;
   #requests = 0;
   #bytesIn = 0;
 
@@ -76,6 +82,11 @@ export class ReconnectingTransport implements Transport {
     return this.#keeper.nextAttemptIn;
   }
 
+  get givenUp(): readonly Subject[] | null {
+    const { link } = this.#keeper;
+    return link?.isLimited ? this.#subscriptionsOf(link).givenUp : null;
+  }
+
   onState(listener: (state: ConnectionState) => void): Unsubscribe {
     return this.#keeper.states.onChange(listener);
   }
@@ -94,6 +105,7 @@ export class ReconnectingTransport implements Transport {
     const result = await exchange({ link, inbox, states, clock, maxReplyBytes, received }, subject, bytes, options);
     // A timeout is caused by either the cluster or the link. Probe to find out which.
     if (!result.ok && result.error.code === 'timeout') void this.#keeper.probe();
+    if (result.ok) this.#answered.emit({ subject, body: bytes, replies: result.value.replies });
     return result;
   }
 
@@ -151,9 +163,15 @@ export class ReconnectingTransport implements Transport {
     return { requests: this.#requests, bytesIn: this.#bytesIn };
   }
 
+  #subscriptionsOf(link: ServerLink): LinkSubscriptions {
+    const known = this.#ofLinks.get(link) ?? new LinkSubscriptions(link, () => this.inbox());
+    this.#ofLinks.set(link, known);
+    return known;
+  }
+
   #attach(subscription: Subscription, link: ServerLink): void {
     const { handler, subject } = subscription;
-    subscription.detach = link.subscribe(subject, {
+    subscription.detach = this.#subscriptionsOf(link).add(subject, {
       message: ({ subject: sentTo, payload, headers }) => {
         if (!this.#subscriptions.has(subscription)) return;
         this.#bytesIn += payload.byteLength;

@@ -20,6 +20,10 @@ export interface Transport {
   readonly problem: LinkProblem | null;
   /** Time until the next dial attempt. `null` while none is scheduled. */
   readonly nextAttemptIn: DurationMs | null;
+  /** Set if the socket has met its account's limit on subscriptions: the subjects that therefore do not arrive. */
+  readonly givenUp?: readonly Subject[] | null;
+  /** Calls `listener` for each request that got a reply, before its sender sees that. */
+  readonly onAnswered?: (listener: (request: AnsweredRequest) => void) => Unsubscribe;
   /** Calls `listener` after each change of `state`. Returns an unsubscribe function. */
   onState(listener: (state: ConnectionState) => void): Unsubscribe;
   /**
@@ -35,7 +39,7 @@ export interface Transport {
    * for several.
    */
   change(subject: Subject, body: string, options: ChangeOptions): Promise<Result<Reply, TransportError>>;
-  /** Subscribes until unsubscribed, across reconnects. */
+  /** Subscribes until unsubscribed, across reconnects. Under a limit, the latest subscriptions are given up first. */
   subscribe(subject: Subject, handler: SubscriptionHandler): Unsubscribe;
   /** Creates a new reply subject. */
   inbox(): Subject;
@@ -54,6 +58,12 @@ export interface Transport {
 }
 
 export type Unsubscribe = () => void;
+
+export interface AnsweredRequest {
+  readonly subject: Subject;
+  readonly body: Uint8Array;
+  readonly replies: readonly Reply[];
+}
 
 export interface ConnectedServer {
   /** The URL as it was configured. */

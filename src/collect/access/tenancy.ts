@@ -137,14 +137,17 @@ function listen(
   { id: account }: NamedAccount,
   prefix: string,
 ): void {
+  const below = (what: string) => subject(...tokens(`${prefix}.ADVISORY.${what}`), anyTail);
+  // It carries all advisories about streams, also the timeline's. That of consumers would bring every nak.
+  const endOfStreams = transport.subscribe(below('STREAM'), { message: () => undefined });
   const ends = advisories.map((what) =>
-    transport.subscribe(subject(...tokens(`${prefix}.ADVISORY.${what}`), anyTail), {
+    transport.subscribe(below(what), {
       message: ({ subject: on, payload, receivedAt }) =>
         void take({ kind: 'event', at: receivedAt, subject: on, payload, account }, true),
       refused: () => onDenied(`${prefix}.ADVISORY.>`),
     }),
   );
-  signal.addEventListener('abort', () => ends.forEach((end) => end()));
+  signal.addEventListener('abort', () => [...ends, endOfStreams].forEach((end) => end()));
 }
 
 async function greetTenant(deps: GreetingDeps, account: NamedAccount, own: OwnUser): ReturnType<Greeter> {

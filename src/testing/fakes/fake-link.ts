@@ -2,6 +2,7 @@ import type { Clock } from '../../domain/base/clock';
 import { localMs, type DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import type { Dial, LinkHandler, LinkMessage, Outgoing, ServerLink } from '../../transport/link';
+import { Listeners } from '../../transport/listeners';
 import type { LinkProblem } from '../../transport/transport';
 
 /** A clock that moves only when the test advances it. */
@@ -57,6 +58,11 @@ export class FakeLink implements ServerLink {
   readonly native = null;
   readonly published: Outgoing[] = [];
   readonly subscriptions = new Map<string, LinkHandler>();
+  /** The most subscriptions that the server accepts. */
+  limit = Infinity;
+  isLimited = false;
+  readonly #limited = new Listeners<[]>();
+  readonly onLimit = this.#limited.on;
   answersPing = true;
   frames = 0;
   dropped = false;
@@ -74,7 +80,12 @@ export class FakeLink implements ServerLink {
   }
 
   subscribe(subject: string, handler: LinkHandler) {
-    this.subscriptions.set(subject, handler);
+    if (this.subscriptions.size < this.limit) this.subscriptions.set(subject, handler);
+    else
+      void settle().then(() => {
+        this.isLimited = true;
+        this.#limited.emit();
+      });
     return () => void this.subscriptions.delete(subject);
   }
 
