@@ -43,6 +43,17 @@ describe('a tenant’s findings', () => {
     ]);
   });
 
+  it('leave a dead server that holds nothing of the account out of its verdict', async () => {
+    const { open, advance, cluster } = await twoAccounts();
+    const rows = ['ACME', 'OTHER'].map((account) => open(account).watch('cluster'));
+    nodeOf(cluster, 'n4').up = false;
+    for (let second = 0; second < 20; second += 1) await advance(1000);
+    expect(rows.map((row) => row()?.[0]?.summary)).toMatchObject([
+      { mark: 'ok', unresponsive: [] },
+      { unresponsive: [{ server: 'n4' }] },
+    ]);
+  });
+
   it('name a dead server as the cause only if it has a replica of the account', async () => {
     const { open, advance, cluster } = await twoAccounts();
     const incidents = open('ACME').watch('incidents');

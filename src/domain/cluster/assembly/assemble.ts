@@ -7,6 +7,7 @@ import { blockKey, holdersIn, type BlockKey, type Inventory } from '../inventory
 import type { ClusterModel, MetaGroup } from '../model/cluster-model';
 import { tallyOf } from '../model/tally';
 import { assembleAccounts } from './accounts';
+import { concerningAccount } from './concerning-account';
 import { assembleConsumers, withConsumerChanges } from './consumers';
 import type { MembershipView } from './forget';
 import { peersOfHiddenGroups } from './hidden-peers';
@@ -51,6 +52,7 @@ export function assemble(
   const isRead = [...accounts.values()].every((account) => account.streams !== 'reading');
   const reading = isRead ? null : loadProgressOf(context);
   const listing = api && { listing: listingOf(context, api, streams) };
+  const judged = api || facts.isOfOneAccount ? concerningAccount({ ...parts, streams }, listing?.listing) : {};
   const model: ClusterModel = {
     now,
     ...parts,
@@ -58,7 +60,7 @@ export function assemble(
     ...assembleConsumers(context, blocks, before, before && (previous ?? undefined)),
     periods: facts.periods.value,
     rounds: assembleRounds(context, previous?.rounds),
-    summary: keepIdentity(previous?.summary, summarise({ ...parts, reading, ...listing }, tally, rows)),
+    summary: keepIdentity(previous?.summary, summarise({ ...parts, ...judged, reading, ...listing }, tally, rows)),
   };
   blocksOf.set(model, blocks);
   return model;

@@ -1,4 +1,4 @@
-import type { ClusterModel } from '../model/cluster-model';
+import { unusedServers } from '../model/unused-servers';
 import { accountLimits } from './accounts/account-limits';
 import { accountStorage } from './accounts/account-storage';
 import { accountJwtExpiry, userJwtExpiry } from './accounts/jwt-expiry';
@@ -32,19 +32,8 @@ export function ownServerDown(): FindingRule {
   const rule = serverDown();
   return (input) => {
     const results = rule(input);
-    if (results.length === 0 || needsEveryServer(input.model)) return results;
-    const unused = [...input.model.servers.values()].filter(({ replicaCount }) => replicaCount === 0);
-    const ids = new Set(unused.map(({ name }) => serverDownId(name)));
-    // One that has disabled JetStream reports no replicas, but their peers still name it.
-    for (const { replicas } of input.model.streams.values())
-      for (const { server } of replicas) if (server !== null) ids.delete(serverDownId(server));
+    if (results.length === 0) return results;
+    const ids = new Set([...unusedServers(input.model, input.model.summary.listing)].map(serverDownId));
     return results.filter((result) => !ids.has(result.kind === 'bad' ? result.candidate.id : result.id));
   };
-}
-
-/** Whether any server may matter: a stream is known only by its name, or a meta group lacks votes. */
-function needsEveryServer({ streams, metas, summary }: ClusterModel): boolean {
-  if (summary.listing?.failure) return true;
-  for (const { replicas } of streams.values()) if (replicas.length === 0) return true;
-  return [...metas.values()].some(({ leadership }) => leadership.kind === 'noQuorum');
 }

@@ -47,6 +47,8 @@ export interface ClusterFacts {
   readonly periods: { readonly at: LocalMs; readonly value: PollPeriods };
   /** A server's silence may then be only that of its monitoring port. */
   readonly isOverPorts: boolean;
+  /** The servers' reports are those that a tenant gets of its own account. */
+  readonly isOfOneAccount?: true;
   /** Set if the streams are read from one account's API, and not from the servers. */
   readonly api: ApiFacts | null;
   /** The servers' reports on their connections to each other. */

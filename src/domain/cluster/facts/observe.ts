@@ -64,7 +64,7 @@ export function observe(facts: ClusterFacts, observation: Observation): ClusterF
     case 'periods':
       return withPeriods(facts, { at: observation.at, value: observation.periods });
     case 'tenantReport':
-      return withServer(facts, observation.server.name, (server) =>
+      return withServer({ ...facts, isOfOneAccount: true }, observation.server.name, (server) =>
         foldAccounts(server, observation, observation.at, observation.full, poolOf(facts)),
       );
     case 'server':

@@ -29,6 +29,7 @@ export function tenantFacts(facts: ClusterFacts, account: AccountId): ClusterFac
     accounts: new Map([[account, facts.accounts.get(account) ?? unreported]]),
     periods: facts.periods,
     isOverPorts: facts.isOverPorts,
+    isOfOneAccount: true,
     api: facts.api && tenantApi(facts.api, account, facts.link.at),
     // The model takes from these only whether a server that does not respond is still running.
     links: { routes, gateways, leafs, traffic: facts.links.traffic, names: facts.links.names },

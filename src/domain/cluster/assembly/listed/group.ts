@@ -1,14 +1,14 @@
 import type { ServerName } from '../../../base/ids';
-import type { DurationMs } from '../../../base/time';
+import { localMs, type DurationMs } from '../../../base/time';
 import type { GroupFacts, PeerFacts } from '../../../replies/raft';
 import type { ListedAsset } from '../../facts/api-facts';
 import type { Stamp } from '../../facts/stamp';
 import type { RaftGroup, ReplicaModel } from '../../model/cluster-model';
 import { contactOf, logFollowerMark } from '../../model/marks';
-import { isResponding } from '../../model/presence';
+import { isNotResponding, isResponding } from '../../model/presence';
 import { leadershipOf, type LeaderClaim } from '../../raft/leadership';
 import { quorumOf } from '../../raft/quorum';
-import { lastingLogStatus, logStatus } from '../../raft/replica-status';
+import { contactStatus, lastingLogStatus, logStatus } from '../../raft/replica-status';
 import { withNames } from '../peer-names';
 import { isSinceReturn, presenceIn, type AssemblyContext } from '../server-snapshots';
 import { claimsLeadership } from '../stream-record';
@@ -71,11 +71,17 @@ export function listedGroup(context: AssemblyContext, input: ListedGroupInput): 
     known: context.live && !isLost && isJudged,
     quorum: isLeaderless ? { ...quorum, have: have ?? of } : quorum,
     reportedLeader: reported?.leader ?? null,
-    lostAt: () => missing?.since ?? askedAt,
+    lostAt: (last) => localMs(Math.max(missing?.since ?? askedAt, awayFrom(context, last))),
     previous: previous?.group.leadership,
   });
   const desired = claim === null ? null : (reported?.desired ?? null);
   return { group: { name: reported?.raftGroup ?? null, leadership, quorum, desired }, replicas, isLost };
+}
+
+/** A report may be much older than the loss of the leader that it names. */
+function awayFrom({ snapshots }: AssemblyContext, leader: ServerName | null): number {
+  const server = leader === null ? undefined : snapshots.get(leader);
+  return (server?.presence.kind === 'silent' ? server.presence.since : server?.missedAt) ?? -Infinity;
 }
 
 function claimOf({ snapshots }: AssemblyContext, { report }: Grouped, configured: number | null): LeaderClaim | null {
@@ -123,12 +129,14 @@ function replicaOf(
     };
   }
   // Only a leader's rows mean anything.
-  const told = claim && row;
+  const known = previous?.replicas.find((one) => one.server === server);
+  // That a server was out of contact while it was down says nothing of it once it is back.
+  const wasAway =
+    known !== undefined && (isNotResponding(known.presence) || (known.role === 'unknown' && known.asOf === asOf));
+  const isOutdated = wasAway && isResponding(presence) && contactStatus(row).kind !== 'fresh';
+  const told = isOutdated ? null : claim && row;
   const contact = contactOf(presence, told, asOf);
-  const log = lastingLogStatus(
-    { log: logStatus(told, isResponding(presence), false), asOf },
-    previous?.replicas.find((known) => known.server === server),
-  );
+  const log = lastingLogStatus({ log: logStatus(told, isResponding(presence), false), asOf }, known);
   const role = told ? (told.pending ? 'pending' : 'follower') : isSingle ? 'single' : 'unknown';
   return {
     ...common,

@@ -42,6 +42,47 @@ it.each([
   expect(replay.stream('S')?.health).toBe(health);
 });
 
+it('leaves a server that holds nothing of the account out of the verdict, unless the API fails', () => {
+  const replay = healthy(true, ledBy('n1'));
+  replay.up = ['n1', 'n2'];
+  const { summary, servers } = replay.poll(12, { S: ledBy('n1') });
+  expect([servers.size, summary]).toMatchObject([3, { mark: 'ok', unresponsive: [], servers: 2 }]);
+  expect(replay.poll(4, 'timeout').summary).toMatchObject({ mark: 'warn', unresponsive: [{ server: 'n3' }] });
+});
+
+it('does not take an election or a restart between two rare lists for a fault that lasts', () => {
+  const replay = healthy(true, ledBy('n2', { n1: {}, n3: {} }, 1));
+  replay.tellConsumer(r3);
+  replay.up = ['n1', 'n3'];
+  replay.poll(90, null);
+  expect(codes(replay)).toEqual(['serverSilent']);
+  replay.up = ['n1', 'n2', 'n3'];
+  replay.poll(240, null);
+  expect(codes(replay)).toEqual([]);
+});
+
+it('counts an election from the leader’s death, however old its last report is', () => {
+  const replay = healthy();
+  replay.poll(120, null);
+  replay.up = ['n1', 'n3'];
+  replay.poll(6, null);
+  replay.poll(2, { S: missing });
+  replay.poll(60, null);
+  expect([replay.stream('S')?.health, codes(replay)]).toEqual(['electing', ['serverSilent']]);
+});
+
+it('does not call a returned follower out of contact by a report from its absence', () => {
+  const replay = healthy();
+  const without = { S: ledBy('n2', { n1: {}, n3: { active: 60_000, offline: true, current: false } }) };
+  replay.up = ['n1', 'n2'];
+  replay.poll(10, without);
+  replay.up = ['n1', 'n2', 'n3'];
+  replay.poll(60, null);
+  expect([replay.stream('S')?.health, codes(replay)]).toEqual(['unknown', ['streamReduced']]);
+  replay.poll(30, without);
+  expect(codes(replay)).toEqual(['replicaDetached']);
+});
+
 it('keeps the last state of an R1 stream whose server is gone, also for the next visit', () => {
   const first = healthy(true, ledBy('n3'));
   for (const replay of [first, new ListedReplay(true, first.picture.inventory)]) {
