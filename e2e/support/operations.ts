@@ -146,6 +146,7 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
   const list = { filter: '>', under: '', search: '', sort: 'name', offset: 0, limit: 10, notBefore: 0, wanted: 1 };
   return {
     refresh: request('refresh'),
+    raiseEchoLimit: request('raiseEchoLimit', false, 'null'),
     accountAccess: request('accountAccess', null, account),
     clients: request('clients', { state: 'open', server: null, account, subject: null }, '127.0.0.1'),
     rawReply: request('rawReply', { server: 'n1', request: 'VARZ' }),

@@ -99,6 +99,10 @@ export const parts = {
     what: 'One cluster at all levels of access: equal numbers, four faults, and 3,000 streams within the budget',
     ...onServers('real', apart.levels, '--no-file-parallelism'),
   },
+  'levels/footprint': {
+    what: 'Ten minutes of an open page in an account with every limit and a stream of advisories: 64 KiB a minute at most',
+    ...checks('footprint.check'),
+  },
   'levels/recipes': {
     what: 'Each configuration that adds a system user keeps the clients and the streams (needs Go, for nsc)',
     ...onServers('real', apart.recipes),

@@ -15,6 +15,7 @@ import type { Tenancy } from './access/tenancy';
 import { protocolPings } from './api/account-pings';
 import { ApiPolls } from './api/api-polls';
 import { ConsumerLookups, holderOf } from './api/consumer-lookups';
+import { EchoGuard } from './api/echo-guard';
 import { StreamProbes } from './api/stream-probes';
 import { ConnectionMonitor } from './connection-monitor';
 import { createIngest, UndecodableTally, type Ingest, type ObservationSink } from './intake/ingest';
@@ -61,6 +62,7 @@ export class Collector {
   ownConnections: ReadonlyMap<AccountId, Transport>;
   readonly unread = new UndecodableTally();
   readonly budget: PollBudget;
+  readonly echo: EchoGuard;
   readonly #deps: CollectorDeps;
   readonly #take: Ingest;
   readonly #abort = new AbortController();
@@ -89,7 +91,10 @@ export class Collector {
     this.#deps = deps;
     this.budget = new PollBudget(clock, deps.limits);
     this.#take = createIngest(deps.recording, (all, urgent) => this.#observed(all, urgent), this.unread.add);
-    const roundDeps = { transport, clock, take: this.#take, signal: this.#abort.signal };
+    const prefixOf = (account: AccountId) => this.#access.importPrefix(account);
+    this.echo = new EchoGuard({ ...deps, tenant: deps.tenancy?.account.id, prefixOf });
+    this.echo.meter(transport);
+    const roundDeps = { transport, clock, echo: this.echo, take: this.#take, signal: this.#abort.signal };
     this.#access = new AccountAccessProbe({
       ...roundDeps,
       pattern: deps.accountPrefix,
@@ -147,6 +152,7 @@ export class Collector {
       index: this.#index,
       access: this.#access,
       isListed: api !== undefined,
+      leastPeriods: () => (this.#streams instanceof ApiPolls ? this.#streams.leastPeriods : null),
       liveness: () => this.#liveness.run(),
       needsPlacement: () => isBlind || this.#link.isNew || this.#liveness.hasJustReturned,
     });
@@ -277,6 +283,7 @@ export class Collector {
   attachAccount(account: NamedAccount, own: Transport | null): Promise<void> {
     const others = [...this.ownConnections].filter(([id]) => id !== account.id);
     this.ownConnections = new Map(own === null ? others : [...others, [account.id, own]]);
+    if (own !== null) this.echo.meter(own, account.id);
     return this.#access.attach(this.#index.accounts().find(({ id }) => id === account.id) ?? account, own);
   }
 
@@ -292,6 +299,7 @@ export class Collector {
       this.#roster.observe(observation);
       this.#index.note(observation);
       this.#health.observe(observation);
+      this.echo.observe(observation);
       this.#streams.observe?.(observation);
       if (this.#started) this.#targeted.observe(observation);
       // The meta leader serves name lists and account info, so the last attempt returned nothing if there was none.

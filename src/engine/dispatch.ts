@@ -1,6 +1,7 @@
 import { askedIn, ruleOf, type OpName } from '../contract/contract';
 import type { QueryingPage } from '../domain/account/queries/querying-page';
 import { ActionsModule } from './modules/actions/module';
+import { EchoModule } from './modules/echo/module';
 import { notAvailable, type Dispatch, type OpHandler, type OpHandlers } from './serving/op-server';
 import type { SessionHolder } from './session/session-holder';
 
@@ -14,7 +15,8 @@ export function sessionDispatch(holder: SessionHolder, page: QueryingPage, own: 
     // oxlint-disable-next-line typescript/consistent-type-assertions
     const handler = handlers?.[op as OpName] as OpHandler<unknown, unknown> | undefined;
     if (name === null || !handler || (page.service && ruleOf(name).access.role === null)) return notAvailable;
-    const run = async () => handler(args, { ...call, page });
+    const handle = async () => handler(args, { ...call, page });
+    const run = () => modules?.get(EchoModule).repeats.run(op, args, call, handle) ?? handle();
     // An account query is recorded where its own kind of failure is known.
     const hasEntry = name === op && typeof ruleOf(name).audit === 'object';
     const commands = hasEntry ? await modules?.get(ActionsModule).load() : null;

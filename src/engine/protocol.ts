@@ -29,6 +29,8 @@ export interface RequestMessage {
   readonly args: unknown;
   /** Set on a read that the page repeats at this interval. Pages that repeat the same read share one request. */
   readonly every?: DurationMs;
+  /** Stands in for `every` on a read that pages cannot share. */
+  readonly isRepeat?: boolean;
 }
 
 /** Messages from the engine. Any message counts as a sign of life. */

@@ -1,6 +1,8 @@
 import { once } from 'node:events';
 import { createCommands } from '../commands/create-commands';
+import { streamPlace } from '../domain/base/ids';
 import type { DurationMs } from '../domain/base/time';
+import type { ApiEcho } from '../domain/cluster/model/api-echo';
 import type { EngineDeps } from '../engine/deps';
 import type { SessionHolder } from '../engine/session/session-holder';
 import { memoryAuditStore } from '../engine/storage/audit-store';
@@ -10,6 +12,7 @@ import { memoryKnownClusterStore } from '../engine/storage/known-cluster-store';
 import { systemClock } from '../engine/system-clock';
 import { err, type Result } from '../lib/result';
 import { sleep } from '../lib/waiting';
+import { formatBytes } from '../text/format';
 import { ClusterSession } from './cluster-session';
 import { readClusters, type ClusterSetup } from './clusters/read-clusters';
 import type { ServiceFlags } from './command-line';
@@ -65,6 +68,23 @@ export async function lookAtCluster<Value>(
 
 const lookEvery: DurationMs = 100;
 
-export async function untilJudged(holder: SessionHolder, signal: AbortSignal): Promise<void> {
-  while (holder.view?.hasJudged !== true && !signal.aborted) await sleep(holder.engine.clock, lookEvery);
+/** Says why, if that takes minutes. */
+export async function untilJudged(holder: SessionHolder, { signal, terminal }: TaskContext): Promise<void> {
+  let hasWarned = false;
+  while (holder.view?.hasJudged !== true && !signal.aborted) {
+    const [echo] = holder.view?.rows('apiEchoes')?.values() ?? [];
+    if (echo?.slowsPolls && holder.view?.model.summary.readingConsumers && !hasWarned) {
+      terminal.warn(slowLook(echo));
+      hasWarned = true;
+    }
+    await sleep(holder.engine.clock, lookEvery);
+  }
+}
+
+function slowLook({ key, bytesPerMinute }: ApiEcho): string {
+  return (
+    `The stream ${streamPlace(key).name} stores every API response. To add at most ${formatBytes(bytesPerMinute)} a minute ` +
+    'to it, Conclave may take minutes to read the consumers. Narrow its subjects, use a system user or --monitor, or ' +
+    'raise pollBudget.storedKibPerMinute in the file of --config.'
+  );
 }

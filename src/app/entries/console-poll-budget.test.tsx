@@ -16,7 +16,7 @@ async function opened(path: string, request: RegExp) {
       replies.count += 1;
       return { ...(json as object), padding: replies.padding };
     },
-    { pollBudget: { kibPerSecond: 64, timePercent: 30 } },
+    { pollBudget: { kibPerSecond: 64, timePercent: 30, storedKibPerMinute: 64 } },
   );
   const countWithin = async (seconds: number) => {
     const before = replies.count;

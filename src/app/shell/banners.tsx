@@ -13,6 +13,7 @@ import { useTranslation } from '../../ui/translate';
 import { ServiceBanners } from '../service/service-banners';
 import { Banner } from './banner';
 import { ConfigBanner } from './config-banner';
+import { EchoBanner } from './echo-banner';
 import { NewVersionBanner } from './new-version-banner';
 import { SizeBanner } from './size-banner';
 import { useDataAge } from './use-data-age';
@@ -25,6 +26,7 @@ export function Banners({ controls }: { readonly controls: boolean }) {
       {isService ? <ServiceBanners controls={controls} /> : <SessionBanner controls={controls} />}
       <FramedBanner />
       <SizeBanner controls={controls} />
+      <EchoBanner controls={controls} />
     </>
   );
 }

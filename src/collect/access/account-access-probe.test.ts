@@ -25,7 +25,8 @@ function accessOver(transport: Pick<Transport, 'request'>) {
   const { signal } = new AbortController();
   const take = () => ({ observations: [], server: null, problem: null });
   const pattern = '{account}.$JS.API';
-  return new AccountAccessProbe({ transport, clock: fakeClock(), take, signal, pattern, unreported: () => [] });
+  const echo = { admit: () => true, totalOf: () => 0 };
+  return new AccountAccessProbe({ transport, clock: fakeClock(), echo, take, signal, pattern, unreported: () => [] });
 }
 
 it('uses the account prefix while the account connection is slow, and switches to the connection once it responds', async () => {

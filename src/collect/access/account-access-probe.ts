@@ -9,6 +9,7 @@ import type { Transport, TransportError } from '../../transport/transport';
 import { streamNamesBody } from '../../wire/requests';
 import { apiInfoReply, streamNamesPage } from '../../wire/stream-names';
 import { trafficOf, type ApiTraffic } from '../api/api-cost';
+import { expectedEcho, type EchoGuard } from '../api/echo-guard';
 import type { Ingest } from '../intake/ingest';
 import { accountPrefix } from '../rounds/requests';
 
@@ -19,6 +20,7 @@ export interface AccessDeps {
   readonly clock: Clock;
   readonly take: Ingest;
   readonly signal: AbortSignal;
+  readonly echo: Pick<EchoGuard, 'admit' | 'totalOf'>;
   /** For example `{account}.$JS.API`. */
   readonly pattern: string;
   /** Returns the account's streams for which no server has reported more than the name. */
@@ -35,6 +37,7 @@ const deadlineMs = 2000;
  * Maximum streams per account to query individually. With a server down there may be many, none with an offline reason.
  */
 const maxInfoRequests = 50;
+const infoTraffic: ApiTraffic = { requests: 1, bytes: 1200 };
 
 /** The connection and prefix on which an account's API responded. */
 export interface ApiRoute {
@@ -53,6 +56,8 @@ export class AccountAccessProbe {
   readonly #probes = new Map<AccountId, readonly AccessProbe[]>();
   /** Accounts reached under a prefix because their own connection was slow to respond. */
   readonly #makeshift = new Set<AccountId>();
+  /** The echo of each account's latest list of names. */
+  readonly #echoes = new Map<AccountId, number>();
   #prefixOf = prefixAmong([]);
 
   constructor(deps: AccessDeps) {
@@ -68,6 +73,12 @@ export class AccountAccessProbe {
     if (reach.over === 'prefix') return null;
     const prefix = accountConnectionPrefix(home, domain);
     return prefix && { ...reach, prefix };
+  }
+
+  /** Set if the account is reached through an import. */
+  importPrefix(account: AccountId): readonly string[] | null {
+    const reach = this.#reaches.get(account);
+    return reach?.over === 'prefix' ? reach.prefix : null;
   }
 
   /** The probes made for an account, and the domain of the API that responded. */
@@ -110,9 +121,12 @@ export class AccountAccessProbe {
 
   /** Lists all stream names of every accessible account. */
   async names(): Promise<ApiTraffic> {
+    const { echo } = this.#deps;
     const pages: Uint8Array[] = [];
     for (const [account, reach] of this.#reaches) {
       if (this.#deps.signal.aborted) break;
+      if (!echo.admit(account, { kind: 'list', bytes: this.#echoes.get(account) ?? 0 })) continue;
+      const before = echo.totalOf(account);
       // The domain is unknown if the account was found while there was no meta leader.
       if (!this.#domains.has(account)) await this.#readDomain(account, reach);
       const domain = this.#domains.get(account);
@@ -121,6 +135,7 @@ export class AccountAccessProbe {
       pages.push(...list.pages);
       const domainField = domain === undefined ? {} : { domain };
       this.#deps.take({ kind: 'names', at: this.#deps.clock.now(), account, ...domainField, pages: list.pages }, false);
+      this.#echoes.set(account, echo.totalOf(account) - before);
       await this.#askUntold(account, reach, this.#deps.unreported(account, list.names));
     }
     return trafficOf(pages);
@@ -128,7 +143,8 @@ export class AccountAccessProbe {
 
   /** A server that is too old to run a stream only reports the reason when that stream is queried individually. */
   async #askUntold(account: AccountId, reach: ApiRoute, streams: readonly StreamName[]): Promise<void> {
-    const asked = streams.filter(isToken).slice(0, maxInfoRequests);
+    const hasRoom = () => this.#deps.echo.admit(account, { kind: 'sweep', bytes: expectedEcho(infoTraffic) });
+    const asked = streams.filter(isToken).slice(0, maxInfoRequests).filter(hasRoom);
     if (asked.length === 0) return;
     const at = this.#deps.clock.now();
     const infos = await Promise.all(

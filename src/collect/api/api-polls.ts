@@ -1,22 +1,26 @@
 import { consumerPlace, streamPlace, type AccountId, type ServerName, type StreamName } from '../../domain/base/ids';
 import type { ApiFacts, ListedStream } from '../../domain/cluster/facts/api-facts';
-import type { Observation, RequestKind } from '../../domain/replies/observation';
+import type { Observation, PollPeriods, RequestKind } from '../../domain/replies/observation';
 import { sleep } from '../../lib/waiting';
 import { ListPace } from '../polls/list-pace';
 import type { FreshScope, ShownConsumers, ShownStreams, StreamSource } from '../polls/stream-source';
+import { batches } from '../rounds/batches';
 import type { PollBudget, PollCost } from '../rounds/budget';
 import type { Priority } from '../rounds/heavy-request-queue';
 import { electionTime, periods } from '../rounds/periods';
 import { liveness } from '../rounds/requests';
 import type { Rounds } from '../rounds/rounds';
-import { apiCost } from './api-cost';
+import { apiCost, consumersPerPage, consumerTraffic } from './api-cost';
 import { ApiReader, type ApiReaderDeps } from './api-reader';
 import type { ConsumerLookups } from './consumer-lookups';
+import type { EchoGuard } from './echo-guard';
+import { ListedEcho } from './listed-echo';
 
 export interface ApiPollsDeps extends ApiReaderDeps {
   readonly facts: () => ApiFacts | null;
   readonly budget: PollBudget;
-  readonly lookups: Pick<ConsumerLookups, 'read'>;
+  readonly lookups: Pick<ConsumerLookups, 'read' | 'poll'>;
+  readonly echo: EchoGuard;
   readonly round: Rounds['ask'];
   readonly onError: (error: unknown) => void;
 }
@@ -28,22 +32,19 @@ const maxSingleReads = 20;
 
 /** Four pages. */
 const maxStreamsAtOnce = 1000;
-/** Up to one page of them, a stream's consumers are read whenever the stream is. */
-const maxConsumersAtOnce = 256;
 
 /** Reads an account's streams and consumers from its JetStream API, as `nats stream report` does. */
 export class ApiPolls implements StreamSource {
   readonly #deps: ApiPollsDeps;
   readonly #reader: ApiReader;
   readonly #pace: ListPace;
+  readonly #echo: ListedEcho;
   /** The streams that advisories have named, and whether only for their consumers. */
   readonly #changed = new Map<StreamName, 'stream' | 'consumers'>();
   /** The streams whose consumers are due, in order. */
   readonly #due = new Set<StreamName>();
   #sweep: Promise<void> | null = null;
   #turn = 0;
-  /** As last measured. */
-  #consumerBytes = 0;
   /** When the elections are over that follow a server's coming or going. */
   #electedBy = 0;
 
@@ -51,6 +52,11 @@ export class ApiPolls implements StreamSource {
     this.#deps = deps;
     this.#pace = new ListPace(deps.clock, deps.budget);
     this.#reader = new ApiReader(deps);
+    this.#echo = new ListedEcho(deps.echo, deps.api.account.id, deps.facts);
+  }
+
+  get leastPeriods(): PollPeriods | null {
+    return this.#echo.periods;
   }
 
   get fitsOneRequest(): boolean {
@@ -65,12 +71,20 @@ export class ApiPolls implements StreamSource {
   }
 
   async placement(): Promise<PollCost> {
+    if (this.#echo.mayList()) return this.#list();
+    await this.#readChanged([]);
+    return 0;
+  }
+
+  async #list(): Promise<PollCost> {
     const { clock, take, budget, onError } = this.#deps;
     const askedAt = clock.now();
     this.#changed.clear();
     const list = await this.#reader.streams();
     const { requests: pages, failure, workMs } = list;
-    if (failure !== null) await this.#reader.infos(this.#nextInTurn());
+    this.#echo.listed(list, failure !== null);
+    if (failure !== null)
+      await this.#reader.infos(this.#nextInTurn().filter((name) => this.#echo.mayRead(name, 'stream')));
     take({ kind: 'api', what: 'end', askedAt, at: clock.now(), pages, failure }, true);
     if (failure !== null) return 0;
     this.#readConsumers((stream) => areConsumersInDoubt(stream, this.#electedBy)).catch(onError);
@@ -87,15 +101,16 @@ export class ApiPolls implements StreamSource {
   }
 
   async details(shown: ShownStreams): Promise<PollCost> {
-    const streams = namesIn(shown);
-    if (streams.length === 0) return 0;
-    return (await this.#read(streams.slice(0, maxSingleReads))).cost;
+    const streams = namesIn(shown)
+      .slice(0, maxSingleReads)
+      .filter((name) => this.#echo.mayRead(name, this.#isCrowded(name) ? 'stream' : 'both'));
+    return streams.length === 0 ? 0 : (await this.#read(streams)).cost;
   }
 
   async consumers({ consumers }: ShownStreams): Promise<PollCost> {
     let cost = 0;
     for (const shown of consumers.slice(0, maxSingleReads))
-      cost += (await this.#pace.run(shown, () => this.#readCrowded(shown))) ?? 0;
+      cost += (await this.#pace.run(shown, () => this.#readCrowded(shown, 'poll'))) ?? 0;
     return cost;
   }
 
@@ -109,23 +124,32 @@ export class ApiPolls implements StreamSource {
       this.#electedBy = this.#deps.clock.now() + electionTime;
       return false;
     }
-    if (this.#changed.size > maxSingleReads) return true;
-    const changed = [...this.#changed];
-    this.#changed.clear();
-    await Promise.all([
-      this.#reader.infos(changed.flatMap(([name, what]) => (what === 'stream' ? [name] : []))),
-      this.#reader.consumers(
-        changed.flatMap(([name]) => (namesIn(shown).includes(name) && !this.#isCrowded(name) ? [name] : [])),
-      ),
-    ]);
+    await this.#readChanged(namesIn(shown));
     return true;
   }
 
-  async fresh(_: Priority, { stream, consumer }: FreshScope): Promise<ReadonlySet<ServerName>> {
-    if (consumer !== undefined) await this.#readCrowded(consumerPlace(consumer));
+  /** A stream for which the echo leaves no room stays noted. */
+  async #readChanged(shown: readonly StreamName[]): Promise<void> {
+    if (this.#changed.size > maxSingleReads) return;
+    const changed = [...this.#changed].filter(([name, what]) => what !== 'stream' || this.#echo.mayReadChanged(name));
+    for (const [name] of changed) this.#changed.delete(name);
+    const hasList = (name: StreamName) => shown.includes(name) && !this.#isCrowded(name) && !this.#echo.isStored;
+    await Promise.all([
+      this.#reader.infos(changed.flatMap(([name, what]) => (what === 'stream' ? [name] : []))),
+      this.#reader.consumers(changed.map(([name]) => name).filter(hasList)),
+    ]);
+  }
+
+  /** For what a person has asked for, so it does not wait for room in the echo. */
+  async fresh(_: Priority, { stream, consumer, withAllConsumers }: FreshScope): Promise<ReadonlySet<ServerName>> {
+    if (consumer !== undefined) await this.#readCrowded(consumerPlace(consumer), 'read');
     if (stream !== undefined) return (await this.#read([stream])).answered;
-    await this.placement();
-    if (this.fitsOneRequest) await this.configuration();
+    await this.#list();
+    if (this.fitsOneRequest && !this.#echo.isStored) await this.configuration();
+    else if (this.fitsOneRequest && withAllConsumers) {
+      const all = [...(this.#deps.facts()?.streams ?? [])].flatMap(([name, one]) => (hasConsumers(one) ? [name] : []));
+      for (const batch of batches(all, consumerListsPerSecond, () => 1)) await this.#reader.consumers(batch);
+    }
     return this.#confirm('account');
   }
 
@@ -142,25 +166,24 @@ export class ApiPolls implements StreamSource {
     return { answered: new Set([...answered, ...leaders]), cost: apiCost(this.#deps.budget, consumers) };
   }
 
+  /** Up to one page of them, a stream's consumers are read whenever the stream is. */
   #isCrowded(stream: StreamName): boolean {
-    return (this.#deps.facts()?.streams.get(stream)?.report?.detail.state.consumers ?? 0) > maxConsumersAtOnce;
+    return (this.#deps.facts()?.streams.get(stream)?.report?.detail.state.consumers ?? 0) > consumersPerPage;
   }
 
   /** What `#read` leaves out. */
-  async #readCrowded(shown: Omit<ShownConsumers, 'count'>): Promise<PollCost> {
+  async #readCrowded(shown: Omit<ShownConsumers, 'count'>, how: 'read' | 'poll'): Promise<PollCost> {
     const { budget, lookups, facts } = this.#deps;
     const { name } = streamPlace(shown.stream);
     if (!this.#isCrowded(name) || !hasConsumers(facts()?.streams.get(name))) return 0;
-    const cost = shown.name === undefined ? null : await lookups.read(shown);
-    return cost ?? apiCost(budget, await this.#reader.consumers([name]));
+    const cost = shown.name === undefined ? null : await lookups[how]({ ...shown, count: 1 });
+    if (cost !== null) return cost;
+    const mayRead = how === 'read' || this.#echo.mayRead(name, 'consumers');
+    return mayRead ? apiCost(budget, await this.#reader.consumers([name])) : 0;
   }
 
   #listCostOf({ consumers }: ListedStream): PollCost {
-    const count = consumers?.items.size ?? 0;
-    return apiCost(this.#deps.budget, {
-      requests: Math.ceil(count / maxConsumersAtOnce),
-      bytes: count * this.#consumerBytes,
-    });
+    return apiCost(this.#deps.budget, consumerTraffic([consumers?.items.size ?? 0], this.#echo.consumerBytes));
   }
 
   /** The API does not say which servers a read covers, so a round of the liveness poll stands for it. */
@@ -178,13 +201,17 @@ export class ApiPolls implements StreamSource {
   async #sweepConsumers(): Promise<void> {
     const { clock, signal, budget, facts } = this.#deps;
     while (this.#due.size > 0 && !signal.aborted && facts()?.failure === null) {
-      const batch = [...this.#due].slice(0, consumerListsPerSecond);
+      const batch = this.#echo.toSweep([...this.#due].slice(0, consumerListsPerSecond));
+      if (batch.length === 0) {
+        await sleep(clock, 1000, signal);
+        continue;
+      }
       const begun = clock.now();
       const counts = () =>
         batch.reduce((sum, name) => sum + (facts()?.streams.get(name)?.consumers?.items.size ?? 0), 0);
       const isFirst = counts() === 0;
       const traffic = await this.#reader.consumers(batch);
-      if (traffic.bytes > 0) this.#consumerBytes = traffic.bytes / Math.max(1, counts());
+      if (traffic.bytes > 0) this.#echo.consumerBytes = traffic.bytes / Math.max(1, counts());
       for (const name of batch) this.#due.delete(name);
       const paidIn = isFirst ? 0 : apiCost(budget, traffic) / budget.share;
       const pause = Math.max(paidIn, (traffic.requests * 1000) / consumerListsPerSecond);

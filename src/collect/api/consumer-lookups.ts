@@ -15,13 +15,15 @@ import type { ApiRoute } from '../access/account-access-probe';
 import type { Ingest } from '../intake/ingest';
 import type { ShownConsumers } from '../polls/stream-source';
 import type { PollBudget, PollCost } from '../rounds/budget';
-import { apiCost, trafficOf } from './api-cost';
+import { apiCost, consumerTraffic, trafficOf } from './api-cost';
+import { expectedEcho, type EchoGuard } from './echo-guard';
 import { askApi, consumerPages } from './list-pages';
 
 export interface ConsumerLookupsDeps {
   readonly clock: Clock;
   readonly take: Ingest;
   readonly budget: PollBudget;
+  readonly echo: Pick<EchoGuard, 'admit' | 'isStored'>;
   readonly apiRoute: (account: AccountId, domain: DomainName) => Pick<ApiRoute, 'transport' | 'prefix'> | null;
   /** The server of a stream that is not clustered, whose consumers name none. */
   readonly hostOf: (stream: StreamKey) => ServerName | null;
@@ -33,6 +35,14 @@ export class ConsumerLookups {
   readonly #denied = new Set<string>();
 
   constructor(private readonly deps: ConsumerLookupsDeps) {}
+
+  /** Like `read`, but skipped while the echo leaves no room. */
+  async poll(shown: ShownConsumers): Promise<PollCost | null> {
+    const { stream, name, count } = shown;
+    const bytes = expectedEcho(consumerTraffic([name === undefined ? count : 1]));
+    const read = { kind: 'shown', key: `${stream} ${name ?? ''}`, bytes } as const;
+    return this.deps.echo.admit(streamPlace(stream).account, read) ? this.read(shown) : 0;
+  }
 
   /** `null`: that is not possible now. */
   async read({ stream, name }: Omit<ShownConsumers, 'count'>): Promise<PollCost | null> {

@@ -20,7 +20,7 @@ export class StreamProbes {
   /** The server logs each denial, so these are not asked for again. */
   readonly #denied = new Set<StreamKey>();
 
-  constructor(private readonly deps: Pick<ConsumerLookupsDeps, 'apiRoute' | 'budget'>) {}
+  constructor(private readonly deps: Pick<ConsumerLookupsDeps, 'apiRoute' | 'budget' | 'echo'>) {}
 
   keepOnly(streams: readonly StreamKey[]): void {
     for (const stream of this.#last.keys()) if (!streams.includes(stream)) this.#last.delete(stream);
@@ -34,9 +34,10 @@ export class StreamProbes {
   }
 
   async #read(stream: StreamKey): Promise<object | null> {
-    const { apiRoute, budget } = this.deps;
+    const { apiRoute, budget, echo } = this.deps;
     const { account, domain, name } = streamPlace(stream);
-    const route = apiRoute(account, domain);
+    // The read that this would save has no echo.
+    const route = echo.isStored(account) ? null : apiRoute(account, domain);
     if (route === null || this.#denied.has(stream) || !isToken(name)) return null;
     const answer = await askApi(route, ['STREAM', 'INFO', name], '', deadlineMs);
     if (!answer.ok) {

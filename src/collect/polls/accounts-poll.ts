@@ -21,6 +21,7 @@ import type { Family } from '../../wire/decoded';
 import { body, jszBody } from '../../wire/requests';
 import type { ApiRoute } from '../access/account-access-probe';
 import type { AccountApiSource } from '../access/tenancy';
+import { expectedEcho, type EchoGuard } from '../api/echo-guard';
 import { askServer, deadlineOf, failureOf, type ScreenPollDeps } from './screen-poll';
 
 export interface AccountsPollDeps extends ScreenPollDeps {
@@ -28,6 +29,7 @@ export interface AccountsPollDeps extends ScreenPollDeps {
   readonly apiRoute: (account: AccountId, domain: DomainName) => ApiRoute | null;
   /** Set if this account's API is the only source. */
   readonly api?: AccountApiSource | undefined;
+  readonly echo: Pick<EchoGuard, 'admit' | 'isStored'>;
 }
 
 /** Limits rarely change, and each INFO request counts among the account's own API requests. */
@@ -37,6 +39,9 @@ const relaxedLimitsPeriod: DurationMs = 300_000;
 const nearExpiry: DurationMs = 30 * 86_400_000;
 /** A list that a page has read so recently also serves the rules. */
 const recent: DurationMs = 6000;
+/** How often an account is asked for its usage if a stream stores the reply. */
+const storedUsagePeriod: DurationMs = 60_000;
+const infoRead = { kind: 'limits', bytes: expectedEcho({ requests: 1, bytes: 800 }) } as const;
 /** Accounts whose limits are read in one poll. The others follow in the next polls. */
 const maxLimitReads = 25;
 
@@ -57,13 +62,13 @@ class SlowReads<Value> {
   async renew(
     reads: ReadonlyMap<string, SlowRead<Value>>,
     now: LocalMs,
-    relaxed: ReadonlySet<AccountId>,
+    isRelaxed: (account: AccountId) => boolean,
   ): Promise<void> {
     this.#known = new Map([...this.#known].filter(([key]) => reads.has(key)));
     // In both directions, because the clock may have gone back.
     const age = (key: string) => Math.abs(now - (this.#known.get(key)?.triedAt ?? now - limitsPeriod * 1000));
     const due = [...reads].filter(
-      ([key, { account }]) => age(key) >= (relaxed.has(account) ? relaxedLimitsPeriod : limitsPeriod),
+      ([key, { account }]) => age(key) >= (isRelaxed(account) ? relaxedLimitsPeriod : limitsPeriod),
     );
     const next = due.sort(([a], [b]) => age(b) - age(a)).slice(0, maxLimitReads);
     await Promise.all(
@@ -96,7 +101,11 @@ export class AccountsPoll {
 
   /** `relaxed`: the accounts whose limits may be older than usual. */
   async poll(relaxed: ReadonlySet<AccountId> = new Set()): Promise<Result<AccountList, PollFailure>> {
-    const { tenant, api } = this.deps;
+    const { tenant, api, echo, clock } = this.deps;
+    if (api && this.#latest !== null && echo.isStored(api.account.id)) {
+      const isRecent = Math.abs(clock.now() - this.#latest.at) < storedUsagePeriod;
+      if (isRecent || !echo.admit(api.account.id, infoRead)) return ok(this.#latest);
+    }
     const [jetStream, statz] = await Promise.all([
       api ? this.#askApi(api) : this.#askJsz(),
       // In any account but the system account, servers also respond to this with that one account alone.
@@ -113,8 +122,8 @@ export class AccountsPoll {
     const at = this.deps.clock.now();
     const traffic = statz.ok ? statz.value : [];
     await Promise.all([
-      this.#infos.renew(this.#infoReads(jetStream.value), at, relaxed),
-      this.#claims.renew(this.#claimReads([...traffic, ...jetStream.value]), at, relaxed),
+      this.#infos.renew(this.#infoReads(jetStream.value), at, (id) => relaxed.has(id) || echo.isStored(id)),
+      this.#claims.renew(this.#claimReads([...traffic, ...jetStream.value]), at, (id) => relaxed.has(id)),
     ]);
     const model = this.deps.model();
     const polls = [...(api ? [] : [jetStream.value]), ...(statz.ok ? [traffic] : [])];
@@ -192,12 +201,13 @@ export class AccountsPoll {
   }
 
   #infoReads(replies: readonly PerAccountReply<{ readonly id: AccountId }>[]) {
-    const { apiRoute, clock } = this.deps;
+    const { apiRoute, clock, echo } = this.deps;
     const reads = replies.flatMap(({ server: { domain }, accounts }) =>
       accounts.flatMap(({ id }) => {
         const route = apiRoute(id, domain);
         if (route === null) return [];
         const read = async () => {
+          if (this.#infos.get(infoKey(id, domain)) !== null && !echo.admit(id, infoRead)) return null;
           const answer = await route.transport.request(subject(...route.prefix, 'INFO'), '', {
             deadlineMs: deadlineOf(this.deps),
           });

@@ -1,6 +1,6 @@
 import { keepIdentity } from '../../domain/base/equality';
 import type { AccountId } from '../../domain/base/ids';
-import { shortestPeriods } from '../../domain/replies/observation';
+import { shortestPeriods, type PollPeriods } from '../../domain/replies/observation';
 import type { AccountAccessProbe } from '../access/account-access-probe';
 import type { AccountIndex } from '../access/account-index';
 import { apiCost } from '../api/api-cost';
@@ -22,6 +22,8 @@ export interface ScheduleDeps extends RoundPollDeps, Pick<TierFacts, 'needsPlace
   readonly roster: Pick<Roster, 'hasUnresponsivePeer'>;
   /** The streams come from an account's API. */
   readonly isListed: boolean;
+  /** Set if something besides the budget holds the polls back. */
+  readonly leastPeriods: () => PollPeriods | null;
   readonly liveness: () => Promise<AfterPoll>;
 }
 
@@ -114,7 +116,7 @@ export class Schedule {
 
   /** Puts the periods into the model, if they have changed. */
   tellPeriods(): void {
-    const periods = keepIdentity(this.#periods, periodsOf(this.tiers));
+    const periods = keepIdentity(this.#periods, periodsOf(this.tiers, this.deps.leastPeriods() ?? shortestPeriods));
     if (periods !== this.#periods) this.deps.take({ kind: 'periods', at: this.deps.clock.now(), periods }, false);
     this.#periods = periods;
   }

@@ -21,6 +21,7 @@ function setUp(accounts: number, rights: UserRights = { role: 'system', permissi
   const deps = {
     ...{ transport, clock, rights: () => rights, isAccountConnection: () => false },
     model: () => ({ servers: new Map(servers.map((one) => [one.name, one])), accounts: new Map(), streams: new Map() }),
+    echo: { admit: () => true, isStored: () => false },
     apiRoute: (account: string) => ({ transport, prefix: [account, '$JS', 'API'], over: 'prefix' as const }),
   };
   const poll = new AccountsPoll(deps);

@@ -16,7 +16,7 @@ import { WholeAccounts, type WholeAccountsDeps } from './whole-accounts';
 
 export interface StreamRoundsDeps extends WholeAccountsDeps {
   readonly index: AccountIndex;
-  readonly lookups: Pick<ConsumerLookups, 'read'>;
+  readonly lookups: Pick<ConsumerLookups, 'read' | 'poll'>;
   readonly onError: (error: unknown) => void;
   readonly probes: StreamProbes;
 }
@@ -129,7 +129,7 @@ export class StreamRounds implements StreamSource {
       let needsWhole = whole.has(account) || !this.#whole.isRead(account);
       for (const shown of consumers.filter(({ stream }) => streamPlace(stream).account === account)) {
         const own = this.#isWorthLookingUp(account, shown.count)
-          ? await this.#pace.run(shown, () => lookups.read(shown))
+          ? await this.#pace.run(shown, () => lookups.poll(shown))
           : null;
         needsWhole ||= own === null;
         cost += own ?? 0;

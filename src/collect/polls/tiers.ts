@@ -40,11 +40,14 @@ export function createTiers(facts: TierFacts, run: Readonly<Record<Tier, () => P
 }
 
 /** The periods that hold whatever is on screen. Rounded up, so that they rarely change. */
-export function periodsOf({ placement, configuration }: Tiers): PollPeriods {
+export function periodsOf({ placement, configuration }: Tiers, least: PollPeriods): PollPeriods {
   const longer = (wanted: DurationMs, { affordable }: Cadence) => Math.ceil(Math.max(wanted, affordable) / 5000) * 5000;
   return {
-    streams: longer(periods.placement, placement),
-    consumers: longer(backgroundPeriod(configuration.cost, periods.configuration), configuration),
+    streams: longer(Math.max(least.streams, periods.placement), placement),
+    consumers: longer(
+      Math.max(least.consumers, backgroundPeriod(configuration.cost, periods.configuration)),
+      configuration,
+    ),
   };
 }
 

@@ -23,7 +23,7 @@ export class PollBudget {
 
   constructor(
     private readonly clock: Pick<Clock, 'now'>,
-    private readonly limits?: () => PollLimits | undefined,
+    private readonly limits?: () => Pick<PollLimits, 'kibPerSecond' | 'timePercent'> | undefined,
   ) {}
 
   /** The largest share of the budget that one poll may take now. */

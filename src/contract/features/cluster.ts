@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import type { AccountId } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
 import type { ProblemCount } from '../../domain/cluster/diagnosis/incident';
+import type { ApiEcho } from '../../domain/cluster/model/api-echo';
 import type {
   AccountModel,
   ConsumerModel,
@@ -51,6 +52,15 @@ export const clusterContract = {
   'watch:topology': topic<TopologyModel>(ofCluster('viewer', 'read')),
   /** One row. Requires a stream in the filter. While watched, the engine polls the log of its Raft group. */
   'watch:raftLog': topic<RaftLog>(ofCluster('viewer', 'read')),
+  /** The streams that store the advisories about Conclave's own API requests. */
+  'watch:apiEchoes': topic<ApiEcho>(ofCluster('viewer', 'read')),
+  /** Lets the polls add more to them for a while, or with `false` ends that. */
+  raiseEchoLimit: operation({
+    access: ofCluster('administrator'),
+    args: v.boolean(),
+    value: typed<null>(),
+    audit: { entry: (isRaised) => ({ kind: isRaised ? 'storedLimitRaise' : 'storedLimitRestore' }) },
+  }),
   refresh: operation({ access: ofCluster('viewer', 'read'), args: v.null(), value: typed<null>(), audit: 'readsOnly' }),
   /** The intake log, as JSON lines without credentials. */
   recording: operation({

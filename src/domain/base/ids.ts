@@ -55,6 +55,11 @@ export function streamPlace(key: StreamKey): StreamAddress {
   return { domain: domainName(domain), account: accountId(account), name: streamName(name) };
 }
 
+/** Of a stream's or a consumer's key. */
+export function accountInKey(key: string): AccountId {
+  return accountId(key.split(separator)[1] ?? '');
+}
+
 /** The inverse of {@link consumerKey}. */
 export function consumerPlace(key: ConsumerKey): { readonly stream: StreamKey; readonly name: ConsumerName } {
   const end = key.lastIndexOf(separator);

@@ -6,6 +6,7 @@ import { AuditModule } from './audit/module';
 import { BalancesModule } from './balances/module';
 import { ClusterModule } from './cluster/module';
 import { DiagnosisModule } from './diagnosis/module';
+import { EchoModule } from './echo/module';
 import { EvacuationModule } from './evacuation/module';
 import { ExpectedModule } from './expected/module';
 import { FindingRecordsModule } from './finding-records/module';
@@ -26,6 +27,7 @@ import { VerificationModule } from './verification/module';
 
 export const engineModules: readonly ModuleClass[] = [
   ClusterModule,
+  EchoModule,
   ActivityModule,
   AuditModule,
   LeadershipsModule,

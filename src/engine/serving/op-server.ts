@@ -11,6 +11,8 @@ export interface OpCall {
   readonly signal: AbortSignal;
   /** Tells the page that its action has been sent to the servers. */
   readonly sent: () => void;
+  /** The page repeats this read by itself, and still shows the last answer. */
+  readonly isRepeat?: boolean;
 }
 
 export type OpHandler<Args, Value> = (
@@ -34,12 +36,12 @@ export class OpServer {
     private readonly holder: Pick<SessionHolder, 'fault' | 'polls'>,
   ) {}
 
-  request({ id, op, args, every }: RequestMessage): void {
+  request({ id, op, args, every, isRepeat = every !== undefined }: RequestMessage): void {
     const { fault, polls } = this.holder;
     const controller = new AbortController();
     this.#running.set(id, controller);
     const run = (signal: AbortSignal) =>
-      this.dispatch(op, args, { signal, sent: () => this.post({ type: 'sent', id }) });
+      this.dispatch(op, args, { signal, isRepeat, sent: () => this.post({ type: 'sent', id }) });
     const response =
       polls === null || every === undefined
         ? run(controller.signal)

@@ -63,6 +63,7 @@ const filters: Record<keyof TopicFilter, readonly TopicFilter[]> = {
 const isTrend: Record<TopicName, boolean> = {
   ...{ cluster: false, servers: false, streams: false, firstStreams: false, consumers: false, consumerList: false },
   ...{ consumersBehind: false, trend: true, rowTrends: true, activity: false, advisoryCoverage: false },
+  apiEchoes: false,
   losses: false,
   readiness: false,
   findingRecords: false,

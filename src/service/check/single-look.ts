@@ -27,7 +27,7 @@ const needsService = [
 /** Connects, and watches until every rule has run. */
 export function singleLook(flags: ServiceFlags, task: TaskContext): Promise<Result<CheckReport, StartFailure>> {
   return lookAtCluster('check', flags, task, async (holder) => {
-    await untilJudged(holder, task.signal);
+    await untilJudged(holder, task);
     return ok(reportOfLook(holder));
   });
 }

@@ -81,7 +81,7 @@ describe('a request', () => {
       ['accountQuery', { name: 'removeOwnerless', args: { stream } }],
       ['accountQuery', { name: 'readJob', args: { job: 1, after: 0 } }],
     ] as const)
-      expect(Object.keys(ask(op, args, 5000))).toEqual(['type', 'id', 'op', 'args']);
+      expect(Object.keys(ask(op, args, 5000))).toEqual(['type', 'id', 'op', 'args', 'isRepeat']);
   });
 });
 

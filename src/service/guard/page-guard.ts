@@ -77,7 +77,8 @@ export class PageGuard {
     const { account } = this.person;
     if (account !== undefined && !this.tenants.take(account, asked)) return err({ code: 'tooMany' });
     const request = { type: 'req', id, op, args: read.value } as const;
-    if (every === undefined || !isShared) return ok(request);
+    if (every === undefined) return ok(request);
+    if (!isShared) return ok({ ...request, isRepeat: true });
     return ok({ ...request, every: Math.min(Math.max(every, repeatEvery.least), repeatEvery.most) });
   }
 

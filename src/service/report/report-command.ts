@@ -68,7 +68,7 @@ async function fromService(flags: ServiceFlags, { env, signal }: TaskContext): P
 function fromCluster(t: Translate, flags: ServiceFlags, task: TaskContext, watch: DurationMs): Promise<ReadReport> {
   return lookAtCluster('report', flags, task, async (holder) => {
     await sleep(holder.engine.clock, watch, task.signal);
-    await untilJudged(holder, task.signal);
+    await untilJudged(holder, task);
     return onceSettled(() => {
       const report = reportOfView(t, holder.view, flags['replace-names'] === true);
       return report ? ok(report) : err({ problem: 'The cluster could not be read in time.', next: 'Raise --timeout.' });

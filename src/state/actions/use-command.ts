@@ -1,9 +1,11 @@
-import { keepPreviousData } from '@tanstack/react-query';
+import { keepPreviousData, type QueryFunctionContext } from '@tanstack/react-query';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
+import { isTransientRefusal } from '../../domain/actions/commands/refusal';
+import type { DurationMs } from '../../domain/base/time';
 import type { OpError } from '../../domain/session/access/errors';
 import { ok, type Result } from '../../lib/result';
 import { useEngine } from '../engine/engine-context';
-import { useRequest } from '../engine/queries';
+import { asPoll, queries, useRequest } from '../engine/queries';
 import { announceAction } from './own-actions';
 
 /**
@@ -11,8 +13,21 @@ import { announceAction } from './own-actions';
  * button re-enables itself. `null` until the first response.
  */
 export function usePlan(command: Command): Result<Plan, OpError> | null {
+  const engine = useEngine();
+  const queryFn = ({ signal, queryKey }: QueryFunctionContext) => {
+    const last = queries.getQueryData<Result<Plan, OpError>>(queryKey);
+    return engine.request('planCommand', command, signal, isSettled(last) ? asPoll(queryKey, planEvery) : {});
+  };
   // The previous plan stays while a new one loads. Each plan names the command it belongs to.
-  return useRequest('planCommand', command, { refetchInterval: 2000, placeholderData: keepPreviousData }).data ?? null;
+  const options = { queryFn, refetchInterval: planEvery, placeholderData: keepPreviousData };
+  return useRequest('planCommand', command, options).data ?? null;
+}
+
+const planEvery: DurationMs = 2000;
+
+/** The engine may hold back a poll, so a plan that is about to change is not asked for as one. */
+function isSettled(plan: Result<Plan, OpError> | undefined): boolean {
+  return plan?.ok === true && (plan.value.permit.kind !== 'refused' || !isTransientRefusal(plan.value.permit.reason));
 }
 
 export interface CommandCalls {

@@ -59,6 +59,8 @@ const natures = {
   wallToken: 'own',
   wallRevoke: 'own',
   webhookTest: 'own',
+  storedLimitRaise: 'own',
+  storedLimitRestore: 'own',
 } as const;
 
 export type OperationKind = keyof typeof natures;

@@ -6,6 +6,7 @@ import type { BalanceBook } from '../balance/book';
 import type { ClusterFacts } from '../facts/facts';
 import type { RememberedStream } from '../inventory/inventory';
 import type { Loss } from '../losses/loss';
+import type { ApiEcho } from '../model/api-echo';
 import type { ClusterModel } from '../model/cluster-model';
 import type { TopologyModel } from '../topology/topology-model';
 import type { TrendHistory } from '../trends/history';
@@ -24,6 +25,9 @@ export interface RuleSources extends AccountSources {
   readonly stateFault?: string | null;
   /** Conclave's user, if it once saw the whole cluster and no longer does. */
   readonly demotedUser?: string | undefined;
+  readonly apiEchoes?: readonly ApiEcho[];
+  /** Set if a connection has met its limit on subscriptions: the subjects that Conclave does without. */
+  readonly givenUpSubjects?: readonly string[] | null;
   /** Of the whole cluster. Look up only what is in the model. */
   readonly balances: BalanceBook;
   /** `null` for a tenant of the service. */

@@ -7,7 +7,7 @@ const whole: InstallationConfig = {
   audit: { subject: 'audit.{user}', policy: 'required' },
   allowWriting: true,
   thresholds: {},
-  pollBudget: { kibPerSecond: 256, timePercent: 5 },
+  pollBudget: { kibPerSecond: 256, timePercent: 5, storedKibPerMinute: 512 },
   embed: { origins: ['https://cloud.example.com'] },
   streaming: [{ name: 'Old', clusterId: 'stan', urls: ['wss://stan.example.com'], monitors: ['https://stan-0:8222'] }],
 };

@@ -94,6 +94,7 @@ export class ClientActivity {
       this.#check.check(accounts.flatMap(({ id, access }) => (access === 'unknown' || isPaused(id) ? [] : id)));
     const rowOf = (account: AccountId): AdvisoryCoverage => {
       if (!isLive) return { account, state: 'unknown' };
+      if (this.#isCut(account)) return { account, state: 'missing' };
       return isPaused(account) ? { account, state: 'paused' } : this.#check.of(account);
     };
     const rows = new Map(accounts.map(({ id }) => [id, keepIdentity(this.#coverage.get(id), rowOf(id))]));
@@ -103,8 +104,14 @@ export class ClientActivity {
 
   /** With `from`: without a break since then. */
   #isHeard(account: AccountId, channel: EventChannel, from = Infinity): boolean {
+    if (this.#isCut(account)) return false;
     const heard = this.#check.of(account);
     return heard.state === 'received' && heard.since <= from && this.#listener?.isPaused(account, channel) === false;
+  }
+
+  /** Some of its advisories were given up for a limit on subscriptions. */
+  #isCut(account: AccountId): boolean {
+    return ((this.#own.get(account) ?? this.#deps.transport).givenUp?.length ?? 0) > 0;
   }
 
   #interrupted(account?: AccountId): void {

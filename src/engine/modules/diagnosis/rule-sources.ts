@@ -5,6 +5,7 @@ import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import type { ModuleContext } from '../../session/module';
 import { ActivityModule } from '../activity/module';
 import { BalancesModule } from '../balances/module';
+import { EchoModule } from '../echo/module';
 import { TrendsModule } from '../trends/module';
 import { UsageModule } from '../usage/module';
 import { ComparisonsModule } from '../comparisons/module';
@@ -23,7 +24,11 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
   const trends = modules.get(TrendsModule);
   const balances = modules.get(BalancesModule).book;
   const accounts = createAccountSources(context);
+  const echo = modules.get(EchoModule);
   return (model) => {
+    const limited = [...new Set([context.transport, ...collector.ownConnections.values()])]
+      .map(({ givenUp }) => givenUp ?? null)
+      .filter((subjects) => subjects !== null);
     const links = () => linkSurvey.read(host.facts, model);
     linkPolls.see(model, links);
     return {
@@ -32,6 +37,8 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
       facts: host.facts,
       links,
       balances,
+      apiEchoes: [...echo.rows.values()],
+      givenUpSubjects: limited.length === 0 ? null : [...new Set(limited.flat())],
       demotedUser: context.demotedUser(),
       stateFault: engine.stateFault?.() ?? null,
       thresholds: request.thresholds ?? {},

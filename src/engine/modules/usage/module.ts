@@ -26,6 +26,7 @@ export class UsageModule implements EngineModule {
       rights: identity,
       tenant: tenancy?.account.id,
       api: tenancy?.api,
+      echo: collector.echo,
       apiRoute: (account, domain) => collector.apiRoute(account, domain),
       // A connection without a known `cid` matches any client of its server.
       isAccountConnection: (id, cid) =>

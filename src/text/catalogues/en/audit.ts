@@ -87,6 +87,8 @@ export default {
     replicasVerify: 'Start verifying replicas',
     runCancel: 'Cancel run',
     webhookTest: 'Start webhook test',
+    storedLimitRaise: 'Allow more stored API advisories',
+    storedLimitRestore: 'Restore the limit on stored API advisories',
   },
   end: {
     done: 'Done',

@@ -25,7 +25,8 @@ export default {
     accountPrefix: 'The value must be a string such as "{account}.$JS.API".',
     audit:
       '"audit" must be an object such as { "policy": "required" }. The policy can also be "best-effort" or "off", and "subject" is optional.',
-    pollBudget: '"kibPerSecond" must be a number of at least 64, and "timePercent" a number from 1 to 100.',
+    pollBudget:
+      '"kibPerSecond" and "storedKibPerMinute" must be numbers of at least 64, and "timePercent" a number from 1 to 100.',
     thresholds:
       'A threshold is a number such as 1000, a share such as "90%" or a duration such as "5m", as its default is.',
     allowWriting: 'The value must be true or false, without quotes.',

@@ -57,6 +57,33 @@ export default {
       'If the servers’ max_pending is below its default of 64 MiB, raise it: they drop Conclave as a slow consumer. It tries again within 30 minutes.\nOtherwise, spread the consumers over more servers or accounts, or delete those that are no longer used.',
     avoid: 'Do not conclude from the lack of findings that these consumers are healthy.',
   },
+  pollsSlowed: {
+    title: 'Conclave polls slowly, because {{subject}} stores every API response',
+    evidence:
+      'Its subjects include $JS.EVENT.ADVISORY.API. Conclave’s polls add at most {{perMinute}} a minute to it, which is {{perDay}} a day. Streams are therefore up to about {{streams}} old, and consumers {{consumers}}.',
+    risk: 'Findings come that much later. The stored responses can displace other advisories, or fill the account until it refuses writes.',
+    steps:
+      'Narrow the stream’s subjects to the advisories that you need, such as $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.> for dead letters.\nOr give Conclave a system user, or the service the monitoring ports with --monitor. Their polls of streams and consumers cause no advisories.\nOr, if the stream has room, raise pollBudget.storedKibPerMinute in config.json.',
+    avoid: 'Do not allow more while the stream has neither max_bytes nor max_age.',
+  },
+  pollsStored: {
+    title: '{{subject}} stores the responses to Conclave’s API requests',
+    evidence:
+      'Its subjects include $JS.EVENT.ADVISORY.API. Conclave’s polls add at most {{perMinute}} a minute to it, which is {{perDay}} a day.',
+    risk: 'The stored responses can displace other advisories, or fill the account until it refuses writes. Pages that ask the account’s API are refreshed less often.',
+    steps:
+      'Narrow the stream’s subjects to the advisories that you need, such as $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.> for dead letters.\nIf it is meant to record API requests, give it max_bytes or max_age.',
+    avoid: 'Do not keep dead letters in the same stream as API advisories.',
+  },
+  subscriptionsLimited: {
+    title: 'A limit on subscriptions keeps advisories from Conclave',
+    evidence:
+      'The server answered “maximum subscriptions exceeded”. To leave room for requests, Conclave has given up: {{givenUp}}.',
+    risk: 'Changes show only with the next poll, and the timeline and the lists of failed messages are incomplete. Below 4 subscriptions, reading objects and making backups may fail too.',
+    steps:
+      'Allow Conclave’s user 20 subscriptions, or a system user 30: max_subscriptions in the account’s limits, or subs in the JWT of the account or the user.\nAllow it to subscribe to _INBOX.>, not only to _INBOX.*, so that all requests share one subscription.\nThen sign in again, or restart the Conclave service.',
+    avoid: 'Do not conclude from an empty list of failed messages that none has failed.',
+  },
   portsUnread: {
     title: 'Conclave does not read every monitoring port',
     evidence: 'In the cluster, but not read: {{servers}}.',

@@ -1,3 +1,10 @@
+const knownFault = {
+  title_one: '{{subject}} runs a version with a known fault',
+  title_other: '{{subject}} run versions with a known fault',
+  steps:
+    'Back up the streams that matter.\nRead the upgrade notes, then upgrade to the latest patch of a supported release with the Rolling restart page.',
+} as const;
+
 /** The texts of findings: see `describeFinding`. Each line of `steps` is a step. */
 export default {
   serverSilent: {
@@ -244,40 +251,36 @@ export default {
     avoid: 'Do not restart more than one server at a time.',
   },
   versionLosesAssets: {
-    title_one: '{{subject}} runs a version with a known fault',
-    title_other: '{{subject}} run versions with a known fault',
+    ...knownFault,
     evidence: '{{server}} runs {{version}}, which can lose streams or consumers. This is fixed in {{fixed}}.',
     risk: 'A crash or a stream update can make them disappear.',
-    steps:
-      'Back up the streams that matter.\nRead the upgrade notes, then upgrade to the latest patch of a supported release with the Rolling restart page.',
     avoid: 'Do not upgrade more than one server at a time.',
   },
   versionLosesMessages: {
-    title_one: '{{subject}} runs a version with a known fault',
-    title_other: '{{subject}} run versions with a known fault',
+    ...knownFault,
     evidence: '{{server}} runs {{version}}, which can lose stored messages. This is fixed in {{fixed}}.',
     risk: 'In rare cases, a crash, a long pause or the compaction of files loses acknowledged messages.',
-    steps:
-      'Back up the streams that matter.\nRead the upgrade notes, then upgrade to the latest patch of a supported release with the Rolling restart page.',
     avoid: 'Do not upgrade more than one server at a time.',
   },
   versionSkipsMessages: {
-    title_one: '{{subject}} runs a version with a known fault',
-    title_other: '{{subject}} run versions with a known fault',
+    ...knownFault,
     evidence:
       '{{server}} runs {{version}}, in which its consumers with the ack policy “all” can skip messages. This is fixed in {{fixed}}.',
     risk: 'When a message that awaits its ack is removed, all earlier ones count as acknowledged and are never redelivered.',
-    steps:
-      'Back up the streams that matter.\nRead the upgrade notes, then upgrade to the latest patch of a supported release with the Rolling restart page.',
     avoid: 'Do not delete single messages or purge subjects while such a consumer has outstanding acks.',
   },
+  versionPurgesStream: {
+    ...knownFault,
+    evidence:
+      '{{server}} runs {{version}}, which can purge its streams with Interest retention. This is fixed in {{fixed}}.',
+    risk: 'In rare cases, a consumer that is deleted just after it has started makes the server remove all messages of its stream, also those that other consumers still need.',
+    avoid:
+      'Do not use short-lived consumers on such a stream, or delete a consumer just after its creation or a restart.',
+  },
   versionDiverges: {
-    title_one: '{{subject}} runs a version with a known fault',
-    title_other: '{{subject}} run versions with a known fault',
+    ...knownFault,
     evidence: '{{server}} runs {{version}}, in which replicas can come to differ. This is fixed in {{fixed}}.',
     risk: 'In rare cases, replicas hold different contents after a server has been away or a peer was removed.',
-    steps:
-      'Back up the streams that matter.\nRead the upgrade notes, then upgrade to the latest patch of a supported release with the Rolling restart page.',
     avoid: 'Do not upgrade more than one server at a time.',
   },
   lazySync: {

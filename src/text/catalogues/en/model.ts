@@ -103,7 +103,7 @@ export default {
   },
   period: {
     chip: 'Up to about {{period}} old',
-    why: 'Polling more often would exceed the poll budget. The page of a stream or consumer may be more recent.',
+    why: 'Polling more often would exceed the poll budget, or store too much in a stream that keeps API advisories. The page of a stream or consumer may be more recent.',
   },
   omitted: {
     title: 'Consumers that are not monitored: at least {{consumers}}.',

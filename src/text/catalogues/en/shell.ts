@@ -125,6 +125,13 @@ export default {
       streams: 'Lists can be 30 seconds old or more. Opening a stream refreshes its account first.',
     },
     hide: 'Hide',
+    echo: {
+      title: 'Streams are up to about {{streams}} old, and consumers {{consumers}}',
+      body: '{{stream}} stores every API response, so polls are held to {{perMinute}} a minute. Narrow its subjects, or use a system user or --monitor.',
+      raise: 'Allow {{perMinute}} a minute for {{duration}}',
+      restore: 'Poll slowly again',
+      failed: 'The limit was not changed.',
+    },
     loginLost: 'Signed out because the background worker restarted',
     loginLostBody: 'Credentials are kept in memory only. Sign in again to continue.',
     login: 'Sign in',

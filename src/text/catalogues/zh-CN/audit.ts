@@ -85,6 +85,8 @@ export default {
     replicasVerify: '开始校验副本',
     runCancel: '取消任务',
     webhookTest: '开始测试 Webhook',
+    storedLimitRaise: '允许存储更多 API 通告',
+    storedLimitRestore: '恢复 API 通告的存储上限',
   },
   end: {
     done: '已完成',

@@ -22,7 +22,8 @@ export default {
     accountPrefix: '该值必须是字符串，例如 "{account}.$JS.API"。',
     audit:
       '“audit”必须是对象，例如 { "policy": "required" }。“policy”也可以是 "best-effort" 或 "off"，“subject”为可选项。',
-    pollBudget: '"kibPerSecond" 必须是不小于 64 的数字，"timePercent" 必须是 1 到 100 之间的数字。',
+    pollBudget:
+      '"kibPerSecond" 和 "storedKibPerMinute" 必须是不小于 64 的数字，"timePercent" 必须是 1 到 100 之间的数字。',
     thresholds: '阈值的形式须与其默认值一致：数字（如 1000）、比例（如 "90%"）或时长（如 "5m"）。',
     allowWriting: '该值必须是 true 或 false，不带引号。',
     streaming:

@@ -55,6 +55,32 @@ export default {
       '如果服务器的 max_pending 低于默认值 64 MiB，请调高它：服务器会把 Conclave 当作慢消费者断开。Conclave 会在 30 分钟内重试。\n否则，请把消费者分散到更多服务器或账户，或删除不再使用的消费者。',
     avoid: '不要因为没有提示就认为这些消费者是健康的。',
   },
+  pollsSlowed: {
+    title: '{{subject}} 存储每个 API 响应，Conclave 因此放慢了轮询',
+    evidence:
+      '它的主题包含 $JS.EVENT.ADVISORY.API。Conclave 的轮询每分钟最多向其写入 {{perMinute}}，即每天 {{perDay}}。因此流的数据最多延迟约 {{streams}}，消费者的数据最多延迟约 {{consumers}}。',
+    risk: '问题的发现会相应推迟。存储的响应可能挤掉其他通告，或占满账户，导致写入被拒绝。',
+    steps:
+      '请把该流的主题收窄到所需的通告，例如用于死信的 $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.>。\n或者为 Conclave 提供系统用户，或通过 --monitor 为服务提供监控端口。这两种方式轮询流和消费者时不产生通告。\n或者在该流空间充足时，调高 config.json 中的 pollBudget.storedKibPerMinute。',
+    avoid: '该流既没有 max_bytes 也没有 max_age 时，不要调高上限。',
+  },
+  pollsStored: {
+    title: '{{subject}} 存储 Conclave 的 API 请求的响应',
+    evidence:
+      '它的主题包含 $JS.EVENT.ADVISORY.API。Conclave 的轮询每分钟最多向其写入 {{perMinute}}，即每天 {{perDay}}。',
+    risk: '存储的响应可能挤掉其他通告，或占满账户，导致写入被拒绝。需要请求该账户 API 的页面会降低刷新频率。',
+    steps:
+      '请把该流的主题收窄到所需的通告，例如用于死信的 $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.>。\n如果它本来就用于记录 API 请求，请为它设置 max_bytes 或 max_age。',
+    avoid: '不要把死信和 API 通告保存在同一个流中。',
+  },
+  subscriptionsLimited: {
+    title: '订阅数上限使 Conclave 收不到部分通告',
+    evidence: '服务器返回了“maximum subscriptions exceeded”。为给请求留出余量，Conclave 已放弃：{{givenUp}}。',
+    risk: '变更要到下一次轮询才会显示，时间线和失败消息列表不完整。订阅数上限低于 4 时，读取对象和备份也可能失败。',
+    steps:
+      '请允许 Conclave 的用户建立 20 个订阅（系统用户为 30 个）：账户限制中的 max_subscriptions，或账户或用户 JWT 中的 subs。\n请允许它订阅 _INBOX.>，而不只是 _INBOX.*，这样所有请求可共用一个订阅。\n然后重新登录，或重启 Conclave 服务。',
+    avoid: '不要因为失败消息列表为空就认为没有消息失败。',
+  },
   portsUnread: {
     title: 'Conclave 未读取全部监控端口',
     evidence: '在集群中但未被读取：{{servers}}。',

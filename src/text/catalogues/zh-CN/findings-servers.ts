@@ -242,6 +242,13 @@ export default {
     steps: '请备份重要的流。\n请阅读升级说明，然后通过“滚动重启”页面升级到受支持版本的最新补丁。',
     avoid: '此类消费者有待确认消息时，不要删除单条消息或按主题清除。',
   },
+  versionPurgesStream: {
+    title_other: '{{subject}} 运行的版本存在已知缺陷',
+    evidence: '{{server}} 运行 {{version}}，该版本可能清空其上采用 Interest 保留策略的流。已在 {{fixed}} 中修复。',
+    risk: '在少数情况下，消费者刚启动就被删除，会使服务器删除该流的全部消息，包括其他消费者仍然需要的消息。',
+    steps: '请备份重要的流。\n请阅读升级说明，然后通过“滚动重启”页面升级到受支持版本的最新补丁。',
+    avoid: '不要在此类流上使用短时存在的消费者，也不要在消费者刚创建或服务器刚重启后删除消费者。',
+  },
   versionDiverges: {
     title_other: '{{subject}} 运行的版本存在已知缺陷',
     evidence: '{{server}} 运行 {{version}}，该版本的副本可能出现不一致。已在 {{fixed}} 中修复。',

@@ -118,6 +118,13 @@ export default {
       streams: '列表可能延迟 30 秒或更久。打开某个流时会优先刷新其账户。',
     },
     hide: '隐藏',
+    echo: {
+      title: '流的数据最多延迟约 {{streams}}，消费者最多延迟约 {{consumers}}',
+      body: '流 {{stream}} 存储每个 API 响应，因此 Conclave 的轮询每分钟最多向其写入 {{perMinute}}。如需最新数据，请收窄它的主题，或使用系统用户或 --monitor。',
+      raise: '在 {{duration}} 内允许每分钟 {{perMinute}}',
+      restore: '恢复慢速轮询',
+      failed: '上限未能更改。',
+    },
     loginLost: '后台工作线程已重启，登录已失效',
     loginLostBody: '凭据仅保存在内存中。请重新登录以继续。',
     login: '登录',

@@ -56,4 +56,5 @@ export const serverGuides: Guides<(typeof serverCodes)[number]> = {
   versionLosesMessages: upgrade,
   versionDiverges: upgrade,
   versionSkipsMessages: upgrade,
+  versionPurgesStream: upgrade,
 };

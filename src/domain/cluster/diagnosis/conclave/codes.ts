@@ -6,9 +6,12 @@ export const conclaveCodes = [
   'conclaveJwtExpiring',
   'consumersUnread',
   'pollsFailing',
+  'pollsSlowed',
+  'pollsStored',
   'portsUnread',
   'repliesUnreadable',
   'requestsDenied',
   'ruleFailed',
   'stateUnwritable',
+  'subscriptionsLimited',
 ] as const;

@@ -1,6 +1,6 @@
 import { aCluster, at } from '../../../../testing/builders';
 import { ruleTable, type ClusterState } from '../../../../testing/rule-table';
-import { serverName } from '../../../base/ids';
+import { accountId, domainName, serverName, streamKey, streamName } from '../../../base/ids';
 import type { PollRound } from '../../../replies/observation';
 import type { RuleSources } from '../rule-input';
 
@@ -27,7 +27,41 @@ const polled =
 const withoutN3 = { answered: ['n1', 'n2'].map(serverName) };
 const unreadable = { undecodable: [{ what: 'HEALTHZ', reason: 'data.status: not a text', server: serverName('n2') }] };
 
+const withEvents = three.withStream('EVENTS', ['n1']);
+const storing =
+  (slowsPolls: boolean | null): ClusterState =>
+  (ms) => {
+    const [key, account] = [streamKey(domainName(''), accountId('APP'), streamName('EVENTS')), accountId('APP')];
+    const apiEchoes =
+      slowsPolls === null ? [] : [{ key, account, bytesPerMinute: 65_536, raisedUntil: null, slowsPolls }];
+    return { observations: withEvents.poll(ms), sources: { apiEchoes } };
+  };
+
 ruleTable([
+  {
+    code: 'pollsSlowed',
+    severity: 'P3',
+    says: /EVENTS stores every API response \| .* 64.*KiB a minute to it, which is 90.*MiB a day\. Streams are .* old/,
+    good: storing(null),
+    bad: storing(true),
+    unknown: disconnected,
+  },
+  {
+    code: 'pollsStored',
+    severity: 'advice',
+    says: /EVENTS stores the responses to Conclave’s API requests \| .* 90.*MiB a day\.$/,
+    good: storing(null),
+    bad: storing(false),
+    unknown: disconnected,
+  },
+  {
+    code: 'subscriptionsLimited',
+    severity: 'advice',
+    says: /“maximum subscriptions exceeded”.* given up: \$JS\.EVENT\.ADVISORY\.API\.$/,
+    good: given(() => ({ givenUpSubjects: null })),
+    bad: given(() => ({ givenUpSubjects: ['$JS.EVENT.ADVISORY.API'] })),
+    unknown: disconnected,
+  },
   {
     code: 'conclaveJwtExpiring',
     severity: 'P2',

@@ -1,6 +1,7 @@
 import { evenDisconnected, everyPoll, needing, slowly, type ScheduledRule } from '../finding-rule';
 import { apiUnavailable } from './api-unavailable';
 import { clusterUnreachable } from './cluster-unreachable';
+import { pollsStored, subscriptionsLimited } from './own-footprint';
 import { consumersUnread, pollsFailing, portsUnread, repliesUnreadable } from './own-polls';
 import { accessLost, ownJwtExpiry, requestsDenied } from './own-user';
 import { ruleFailed } from './rule-failed';
@@ -12,7 +13,7 @@ export function conclaveRules(): readonly ScheduledRule[] {
     evenDisconnected(clusterUnreachable()),
     evenDisconnected(stateUnwritable),
     ...[accessLost, apiUnavailable].map(everyPoll),
-    ...[ownJwtExpiry(), ruleFailed].map(slowly),
+    ...[ownJwtExpiry(), pollsStored, subscriptionsLimited, ruleFailed].map(slowly),
     ...needing(
       'monitoring',
       [consumersUnread, pollsFailing, portsUnread, repliesUnreadable, requestsDenied].map(slowly),

@@ -32,5 +32,6 @@ export const serverCodes = [
   'versionLosesMessages',
   'versionDiverges',
   'versionSkipsMessages',
+  'versionPurgesStream',
   'lazySync',
 ] as const;

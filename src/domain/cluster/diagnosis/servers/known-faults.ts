@@ -1,3 +1,4 @@
+import { oncePer } from '../../../../lib/once-per';
 import type { ClusterModel, ServerModel } from '../../model/cluster-model';
 import { consumersWhere } from '../../model/stream-consumers';
 import type { FindingRule } from '../finding-rule';
@@ -34,12 +35,25 @@ const faults: readonly KnownFault[] = [
     severity: 'advice',
     applies: hasAckAll,
   })),
+  // A consumer that closes before its first check of interest has the floor 0, and compacting to 0 purges.
+  // https://github.com/nats-io/nats-server/blob/v2.15.3/server/stream.go#L9143
+  { from: '2.11.12', fixed: '2.14.10', code: 'versionPurgesStream', severity: 'advice', applies: hasInterestStream },
+  { from: '2.15.0', fixed: '2.15.3', code: 'versionPurgesStream', severity: 'advice', applies: hasInterestStream },
 ];
 
 const ackingAll = consumersWhere(({ config }) => config?.ackPolicy === 'all');
 
 function hasAckAll(server: ServerModel, model: ClusterModel): boolean {
   return ackingAll(model).some((consumer) => acksAllOn(consumer, server));
+}
+
+const interestHolders = oncePer((streams: ClusterModel['streams']) => {
+  const ofInterest = [...streams.values()].filter(({ config }) => config?.retention === 'interest');
+  return new Set(ofInterest.flatMap(({ replicas }) => replicas.map(({ server }) => server)));
+});
+
+function hasInterestStream({ name }: ServerModel, { streams }: ClusterModel): boolean {
+  return interestHolders(streams).has(name);
 }
 
 export function knownFault(): FindingRule {

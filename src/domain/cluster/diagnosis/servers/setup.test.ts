@@ -20,6 +20,8 @@ function expiring(days: number) {
 const running = (version: string) => three.changeServer('n3', { version });
 const consuming = (version: string, ackPolicy: string) =>
   running(version).withStream('S', ['n3'], { consumers: [worker({}, { ackPolicy })], consumerCount: 1 });
+const holding = (version: string, retention: 'interest' | 'limits', server = 'n3') =>
+  running(version).changeServer('n1', { version: '2.15.3' }).withStream('S', [server], { config: true, retention });
 const largePayload = { settings: new Map([['max_payload', '8388608']]) };
 
 const cases: readonly RuleCase[] = [
@@ -84,6 +86,18 @@ const cases: readonly RuleCase[] = [
     bad: consuming('2.15.3', 'all'),
     repaired: consuming('2.15.4', 'all'),
     harmless: { 'explicit acks': consuming('2.15.3', 'explicit') },
+  },
+  {
+    ...common,
+    code: 'versionPurgesStream',
+    severity: 'advice',
+    says: /n3 runs 2\.15\.2, which can purge .* fixed in 2\.15\.3/,
+    bad: holding('2.15.2', 'interest'),
+    repaired: holding('2.15.3', 'interest'),
+    harmless: {
+      'limits retention': holding('2.15.2', 'limits'),
+      'a stream elsewhere': holding('2.15.2', 'interest', 'n1'),
+    },
   },
   {
     ...common,

@@ -1,0 +1,120 @@
+import type { Clock } from '../../domain/base/clock';
+import type { AccountId } from '../../domain/base/ids';
+import type { LocalMs } from '../../domain/base/time';
+import { raisedEchoLimit, storesEcho } from '../../domain/cluster/model/api-echo';
+import type { Observation, PollPeriods } from '../../domain/replies/observation';
+import { defaultPollLimits, type PollLimits } from '../../domain/session/installation/poll-limits';
+import type { AnsweredRequest, Transport } from '../../transport/transport';
+import type { ApiTraffic } from './api-cost';
+import { EchoLedger, type EchoRead } from './echo-ledger';
+
+/** The advisory's other fields, with a client of an operator-mode account, and the stream's record around it. */
+const envelopeBytes = 700;
+
+/** For reads that are still to be sent. A reply is embedded as a JSON string, with each quote escaped. */
+export function expectedEcho({ requests, bytes }: ApiTraffic): number {
+  return 1.2 * bytes + requests * envelopeBytes;
+}
+
+const [quote, backslash] = [0x22, 0x5c];
+
+function escapedLength(json: Uint8Array): number {
+  return json.reduce((length, byte) => length + (byte === quote || byte === backslash ? 2 : 1), 0);
+}
+
+/** These have no echo: the requests of the system account, and reads of stored messages. */
+const withoutEcho = /^\$SYS\.|\.(DIRECT|STREAM\.MSG)\.GET\./;
+
+export interface EchoGuardDeps {
+  readonly clock: Clock;
+  readonly limits?: (() => PollLimits | undefined) | undefined;
+  /** The account that the main connection belongs to, if it sees no other. */
+  readonly tenant: AccountId | undefined;
+  /** The prefix under which the main connection reaches the account's API. */
+  readonly prefixOf: (account: AccountId) => readonly string[] | null;
+}
+
+/** Holds back the polls of each account in which a stream stores their echo. */
+export class EchoGuard {
+  readonly #ledgers = new Map<AccountId, EchoLedger>();
+  #storing: ReadonlySet<AccountId> = new Set();
+  #raisedAt: LocalMs | null = null;
+
+  constructor(private readonly deps: EchoGuardDeps) {}
+
+  get raisedUntil(): number | null {
+    const { duration } = raisedEchoLimit;
+    const at = this.#raisedAt;
+    return at !== null && Math.abs(this.deps.clock.now() - at) < duration ? at + duration : null;
+  }
+
+  get bytesPerMinute(): number {
+    const configured = 1024 * (this.deps.limits?.() ?? defaultPollLimits).storedKibPerMinute;
+    return Math.max(configured, this.raisedUntil === null ? 0 : raisedEchoLimit.bytesPerMinute);
+  }
+
+  setRaised(isRaised: boolean): void {
+    this.#raisedAt = isRaised ? this.deps.clock.now() : null;
+  }
+
+  /** Sets the accounts that have such a stream. */
+  setStoring(accounts: ReadonlySet<AccountId>): void {
+    this.#storing = accounts;
+  }
+
+  /** The reads that follow a list begin before there is a model of it. */
+  observe(observation: Observation): void {
+    const { tenant } = this.deps;
+    if (tenant === undefined || observation.kind !== 'api' || observation.what !== 'streams') return;
+    for (const item of observation.items.values())
+      if (item.kind === 'reported' && storesEcho(item.detail.config)) this.#storing = new Set([tenant]);
+  }
+
+  /** Enters all API requests on a connection, those of actions too. `own`: the account that it belongs to. */
+  meter(transport: Transport, own = this.deps.tenant): void {
+    transport.onAnswered?.((request) => {
+      if (withoutEcho.test(request.subject)) return;
+      const account = own ?? this.#importing(request);
+      if (account === undefined) return;
+      const around = envelopeBytes + escapedLength(request.body);
+      for (const { payload } of request.replies) this.#ledgerOf(account).charge(around + escapedLength(payload));
+    });
+  }
+
+  isStored(account: AccountId): boolean {
+    return this.#storing.has(account);
+  }
+
+  /** See {@link EchoLedger.admit}. Always, in an account without such a stream. */
+  admit(account: AccountId, read: EchoRead): boolean {
+    return !this.isStored(account) || this.#ledgerOf(account).admit(read);
+  }
+
+  /** Corrects the estimate of the latest read of its kind. */
+  pace(account: AccountId, read: EchoRead): void {
+    this.#ledgerOf(account).pace(read);
+  }
+
+  /** The echo of all that was asked in the account so far. */
+  totalOf(account: AccountId): number {
+    return this.#ledgers.get(account)?.total ?? 0;
+  }
+
+  /** `null`: nothing holds the polls back. */
+  periodsOf(account: AccountId, list: ApiTraffic, sweep: ApiTraffic): PollPeriods | null {
+    return this.isStored(account) ? this.#ledgerOf(account).periods(expectedEcho(list), expectedEcho(sweep)) : null;
+  }
+
+  #importing({ subject }: AnsweredRequest): AccountId | undefined {
+    return [...this.#storing].find((account) => {
+      const prefix = this.deps.prefixOf(account);
+      return prefix !== null && subject.startsWith(`${prefix.join('.')}.`);
+    });
+  }
+
+  #ledgerOf(account: AccountId): EchoLedger {
+    const ledger = this.#ledgers.get(account) ?? new EchoLedger(this.deps.clock, () => this.bytesPerMinute);
+    this.#ledgers.set(account, ledger);
+    return ledger;
+  }
+}
