@@ -80,16 +80,20 @@ describeLines(
 
       const writers = await startWriters(cluster, ['ONE'], 50);
       onTestFinished(() => writers.close());
-      expect(await run(page, move())).toMatchObject({
-        kind: 'verified',
-        result: { members: [expect.not.stringMatching(from)] },
-      });
-      expect(await configOf()).toEqual(before);
+      // A second replica waits for a snapshot of the meta group, and outlasts the action.
+      const outcome = await run(page, move());
+      expect('reason' in outcome ? outcome.reason : outcome.kind).toMatch(
+        hasInterestFault ? 'verified' : /^(verified|running)$/,
+      );
+      await expect.poll(configOf, { timeout: 120_000, interval: 500 }).toEqual(before);
+      await expect
+        .poll(() => copies('ONE'), { timeout: 30_000 })
+        .toMatchObject([{ server: expect.not.stringMatching(from) as string }]);
       expect(await run(page, edit({ num_replicas: 3 }))).toMatchObject({ kind: 'verified' });
       expect(await configOf()).toEqual({ ...before, num_replicas: 3 });
       expect(await writers.lost()).toEqual([]);
       await expectWhole('ONE', 3);
-    }, 180_000);
+    }, 240_000);
   else
     it('the plan that moves an R1 stream names the risk of a crash, and a run does not take it', async () => {
       const { page, stream, move } = await withBacklog('ONE', 'limits', 1);

@@ -1,5 +1,6 @@
 import type { CopyRisk, StreamAtRisk } from '../domain/actions/preconditions/copy-risk';
-import type { Detour, StreamOnDetour } from '../domain/actions/preconditions/detour';
+import type { Detour } from '../domain/actions/commands/detour';
+import type { StreamOnDetour } from '../domain/actions/preconditions/detour';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import { nameList } from '../text/name-list';
 import { Notice } from '../ui/notice';

@@ -5,7 +5,7 @@
  */
 import type { Command, ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
 import { asStepOfRun } from '../../domain/actions/preconditions/copy-risk';
-import type { Detour } from '../../domain/actions/preconditions/detour';
+import type { Detour } from '../../domain/actions/commands/detour';
 import { peersOf } from '../../domain/actions/preconditions/group';
 import { changesPeers, verifyDeadlineOf } from '../../domain/actions/rules/actions';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
@@ -17,6 +17,7 @@ import type { PipelineDeps } from '../deps';
 import { planUnattended, recheck, runCommand, send } from '../run';
 import { changeDirectly, withData } from './change-directly';
 import { followCopies } from './follow-copies';
+import { awaitMetaSnapshot } from './meta-snapshot';
 import { stillRunning, type Progress } from './progress';
 import { prepareBaselines } from './reading';
 import { awaitSettled } from './settled';
@@ -84,7 +85,9 @@ async function changeMeanwhile(journey: Journey, { command, detour }: Plan): Pro
   if (progress.isCalledOff()) return { kind: 'notVerified', reason: 'calledOff' };
   if (detour === 'limitsRetention')
     return step(journey, command.kind === 'streamUpdate' ? afterChange(command, withLimitsRetention) : command);
-  const preferred = peersNow(journey).find((name) => command.kind === 'streamMove' && name !== command.from) ?? null;
+  const preferred = peersNow(journey).find((name) => command.kind === 'streamMove' && name !== command.from);
+  if (preferred === undefined || !(await awaitMetaSnapshot(deps, preferred, progress.isCalledOff)))
+    return { kind: 'notVerified', reason: progress.isCalledOff() ? 'calledOff' : 'notStored' };
   return step(journey, { kind: 'streamStepDown', stream, preferred });
 }
 

@@ -14,8 +14,8 @@ import type { Removal } from '../../base/removal';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConnectionFacts } from '../../replies/servers';
-import type { Detour } from '../preconditions/detour';
 import type { AssetCommand, AssetEffect } from './asset-commands';
+import type { Detour } from './detour';
 import type { CrashRisk, RefusalReason } from './refusal';
 
 /**
@@ -328,6 +328,8 @@ export type NotVerifiedReason =
   | 'dataUnread'
   /** The stream still has the temporary settings of a detour. */
   | 'settingsLeft'
+  /** The new server has not stored that it has the replica, so the stream stays where it was. */
+  | 'notStored'
   /** A restored stream contains less than its backup. */
   | 'holdsLess';
 

@@ -1,5 +1,5 @@
-/** On these servers, a crash while the stream is being copied can lose all its messages. */
-export type CrashRisk = 'crashDuringMove' | 'crashDuringScaling';
+/** On these servers, a crash during the change, or soon after it, can lose all the stream's messages. */
+export type CrashRisk = 'crashDuringMove' | 'crashDuringScaling' | 'crashAfterUpdate';
 
 /** Why an action is refused. Each reason has its own message. */
 export type RefusalReason =

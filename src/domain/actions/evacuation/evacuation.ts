@@ -10,7 +10,7 @@ import type {
 import type { DesiredFacts } from '../../replies/raft';
 import type { Outcome } from '../commands/command';
 import type { CopyRisk } from '../preconditions/copy-risk';
-import type { Detour } from '../preconditions/detour';
+import type { Detour } from '../commands/detour';
 
 /** The rows that an evacuation is planned from. Available to pages as well as the engine. */
 export interface EvacuationCluster {

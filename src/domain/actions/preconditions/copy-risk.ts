@@ -2,7 +2,9 @@
  * Which changes of peers can lose messages because of a fault of the servers. Every action and run that copies a stream
  * to a new server asks here. docs/internals/server-facts.md has the faults and the versions that were tried.
  *
- * A change is safe from all of them if the replicas that stay are a quorum of the stream as it will be: the servers then
+ * One fault, `crashAfterUpdate`, needs no copy: any edit will do, if the stream cannot spare a replica afterwards.
+ *
+ * A change is safe from all the others if the replicas that stay are a quorum of the stream as it will be: the servers then
  * never have to rely on a replica that is still empty. That holds when one replica of an R3 stream moves, or when R3
  * becomes R5. It does not hold when an R1 or R2 stream moves, or when R1 becomes R3.
  */
@@ -12,23 +14,37 @@ import type { AccountModel, ClusterModel, ServerModel, StreamModel } from '../..
 import { isResponding } from '../../cluster/model/presence';
 import { quorumOf } from '../../cluster/raft/quorum';
 import type { Plan } from '../commands/command';
+import type { Detour } from '../commands/detour';
 import type { CrashRisk } from '../commands/refusal';
-import { hasRoomForLimitsRetention, takesTemporarySettings, type Detour } from './detour';
-import { crashSafeMoveSince, durableMoveSince, emptyVoteIgnoredSince, interestCopyFaultSince } from './min-versions';
+import { hasRoomForLimitsRetention, takesTemporarySettings } from './detour';
+import {
+  crashSafeMoveSince,
+  durableMoveSince,
+  emptyVoteIgnoredSince,
+  interestCopyFaultSince,
+  updateForgottenSince,
+  updateKeptSince,
+} from './min-versions';
 
 /**
  * Unless a {@link Detour} avoids it, a run leaves out a stream with any of these, and a single action is refused or, for
  * a {@link CrashRisk}, names it.
  */
 export type CopyRisk = (typeof copyRisks)[number];
-const copyRisks = ['interestAtRisk', 'onlyCopyAtRisk', 'crashDuringMove', 'crashDuringScaling'] as const;
+const copyRisks = [
+  'interestAtRisk',
+  'onlyCopyAtRisk',
+  'crashDuringMove',
+  'crashDuringScaling',
+  'crashAfterUpdate',
+] as const;
 
 export function isCopyRisk(reason: string): reason is CopyRisk {
   return copyRisks.some((risk) => risk === reason);
 }
 
 export function isCrashRisk(reason: string): reason is CrashRisk {
-  return reason === 'crashDuringMove' || reason === 'crashDuringScaling';
+  return reason === 'crashDuringMove' || reason === 'crashDuringScaling' || reason === 'crashAfterUpdate';
 }
 
 export interface StreamAtRisk {
@@ -37,7 +53,8 @@ export interface StreamAtRisk {
 }
 
 export interface PeerChange {
-  readonly kind: 'move' | 'scale';
+  /** `edit`: the peers stay as they are. */
+  readonly kind: 'move' | 'scale' | 'edit';
   /** The number of present replicas that are sure to stay, and the number of all replicas afterwards. */
   readonly kept: number;
   readonly size: number;
@@ -70,14 +87,14 @@ export interface FieldChange {
 }
 
 /**
- * What an edit does to the peers; `null` if nothing. For a new placement the servers choose all peers again, so none is
+ * What an edit does to the peers. For a new placement the servers choose all peers again, so none is
  * sure to stay. Removing a placement moves none.
  */
-export function editing(stream: StreamModel, changes: readonly FieldChange[], size: number): PeerChange | null {
+export function editing(stream: StreamModel, changes: readonly FieldChange[], size: number): PeerChange {
   const [replicas, placement, retention] = ['num_replicas', 'placement', 'retention'].map((name) =>
     changes.find(({ field }) => field === name),
   );
-  if (replicas === undefined && placement === undefined) return null;
+  if (replicas === undefined && placement === undefined) return { kind: 'edit', kept: size, size };
   const isMove = replicas === undefined && placement?.after !== null;
   return {
     ...(isMove ? { kind: 'move', kept: 0, size } : scaling(stream, size)),
@@ -121,7 +138,19 @@ export class CopyRisks {
   }
 
   /** The risk of making the change with one request, as other tools do. */
-  ofOneRequest(
+  ofOneRequest(stream: StreamModel, change: PeerChange): CopyRisk | null {
+    return this.#ofCopying(stream, change) ?? this.#ofUpdating(stream, change);
+  }
+
+  /** It concerns every edit, so it is not assumed of a server whose version is unknown. */
+  #ofUpdating({ domain, cluster }: StreamModel, { size }: PeerChange): CopyRisk | null {
+    const forgets = (version: string | null) =>
+      isAtLeast(version, updateForgottenSince) && !isAtLeast(version, updateKeptSince);
+    const cannotSpareOne = cluster !== null && size === quorumOf(size);
+    return cannotSpareOne && [...(this.#versions.get(domain) ?? [])].some(forgets) ? 'crashAfterUpdate' : null;
+  }
+
+  #ofCopying(
     { domain, config }: StreamModel,
     { kind, kept, size, switchesInterest = false }: PeerChange,
   ): CopyRisk | null {
@@ -151,7 +180,7 @@ export function withCopyRisk(plan: Plan, model: ClusterModel, stream: StreamMode
   const detour = risks.detourFor(stream, change);
   // No single command is safe to run by hand.
   if (detour !== null) return { ...plan, detour, cli: '', olderCli: '' };
-  const risk = stream.config === null ? 'configUnread' : risks.of(stream, change);
+  const risk = stream.config === null && change.kind !== 'edit' ? 'configUnread' : risks.of(stream, change);
   if (risk === null) return plan;
   if (isCrashRisk(risk)) return { ...plan, risk };
   return { ...plan, permit: { kind: 'refused', reason: risk } };

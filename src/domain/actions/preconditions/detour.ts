@@ -2,14 +2,7 @@ import { approximate, type Count, type Limit } from '../../base/count';
 import { isSystemMade } from '../../base/system-streams';
 import type { StreamModel } from '../../cluster/model/cluster-model';
 import { realSettingsOf } from '../../cluster/model/real-settings';
-
-/**
- * A way around a fault of the servers, which changes the stream's settings for as long as its peers change.
- *
- * - `limitsRetention`: with Limits retention, a new replica keeps every message although it has no consumers yet.
- * - `secondReplica`: an R1 stream gets a second replica, which becomes its leader and then its only one.
- */
-export type Detour = 'limitsRetention' | 'secondReplica';
+import type { Detour } from '../commands/detour';
 
 export interface StreamOnDetour {
   readonly stream: StreamModel;

@@ -41,8 +41,15 @@ export const moveTagsSince: Version = { major: 2, minor: 11, patch: 0, pre: '' }
  */
 export const durableMoveSince: Version = { major: 2, minor: 10, patch: 9, pre: '' };
 
-/** Before this version, an R1 stream can end up on its new server without its messages if the old one crashes. */
+/** Before this version, an R1 stream can end up on its new server without its messages if either crashes. */
 export const crashSafeMoveSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
+
+/**
+ * In these versions, a server that crashes after any update of a stream, before its next meta snapshot, forgets the
+ * stream and deletes its replica. It was seen on 2.11.17 and not on 2.10.27; the code that causes it is gone in 2.12.3.
+ */
+export const updateForgottenSince: Version = { major: 2, minor: 11, patch: 0, pre: '' };
+export const updateKeptSince: Version = { major: 2, minor: 12, patch: 3, pre: '' };
 
 /**
  * From this version on, including its pre-releases, a new replica of an interest stream can run without the stream's

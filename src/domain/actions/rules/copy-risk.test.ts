@@ -112,6 +112,8 @@ describe('scaling, by its own action or in the editor', () => {
     ['2.15.3', 'interest', 3, 1, 'safe'],
     ['2.15.3', 'limits', 1, 3, 'safe'],
     ['2.12.1', 'interest', 1, 3, 'safe'],
+    ['2.12.2', 'limits', 3, 1, 'crashAfterUpdate'],
+    ['2.12.3', 'limits', 3, 1, 'safe'],
     ['2.11.17', 'limits', 1, 3, 'crashDuringScaling'],
     ['2.10.27', 'limits', 1, 2, 'crashDuringScaling'],
     ['2.10.27', 'limits', 2, 5, 'crashDuringScaling'],
@@ -129,6 +131,16 @@ describe('the editor', () => {
     expect(edit(cluster('2.15.3', 'interest', 3), placed)).toBe('refused: interestAtRisk');
     expect(edit(cluster('2.15.3', 'limits', 3), placed)).toBe('safe');
     expect(edit(cluster('2.14.10', 'limits', 1), placed)).toBe('crashDuringMove');
+  });
+
+  it.each([
+    ['2.10.27', 1, 'safe'],
+    ['2.11.17', 1, 'crashAfterUpdate'],
+    ['2.11.17', 2, 'crashAfterUpdate'],
+    ['2.11.17', 3, 'safe'],
+    ['2.12.15', 1, 'safe'],
+  ])('on %s takes any other edit of an R%i stream as %s', (version, replicas, expected) => {
+    expect(edit(cluster(version, 'limits', replicas), { description: '"Orders"' })).toBe(expected);
   });
 
   it('removes a placement, which moves nothing', () => {

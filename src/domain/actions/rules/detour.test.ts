@@ -57,8 +57,9 @@ it.each([
   ['2.15.3', { ...interest, sealed: true }, 'refused: interestAtRisk'],
   ['2.15.3', {}, 'direct'],
   ['2.14.10', interest, 'secondReplica'],
-  ['2.12.1', {}, 'secondReplica'],
-  ['2.12.1', { other: { metadata: { [realSettingsKey]: '{"replicas":1}' } } }, 'crashDuringMove'],
+  ['2.12.3', {}, 'secondReplica'],
+  ['2.12.2', {}, 'crashDuringMove'],
+  ['2.12.3', { other: { metadata: { [realSettingsKey]: '{"replicas":1}' } } }, 'crashDuringMove'],
   ['2.11.17', {}, 'crashDuringMove'],
 ])('on %s, an R1 stream with %j moves by %s, also in runs', (version, config, expected) => {
   const model = cluster(version, config);

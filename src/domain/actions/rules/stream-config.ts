@@ -63,7 +63,7 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
         comparison?.body == null ? null : { tokens: ['STREAM', 'UPDATE', stream?.name ?? ''], body: comparison.body },
       cli: comparison?.cli ?? '',
     });
-    const change = stream && comparison?.moves && editing(stream, comparison.changes, comparison.replicas);
+    const change = stream && comparison && editing(stream, comparison.changes, comparison.replicas);
     return change ? withCopyRisk(plan, model, stream, change) : plan;
   },
   verdict: (model, { basis, effect }, { stream: key }, preflight): Verification => {

@@ -19,7 +19,6 @@ export function ExportRisk({ stream, changes, replicas }: ExportRiskProps) {
   const { t } = useTranslation();
   const row = useStream(stream);
   const risks = new CopyRisks(useServers().rows, []);
-  const change = row && editing(row, changes, replicas);
-  const risk = row && change && risks.ofOneRequest(row, change);
+  const risk = row && changes.length > 0 && risks.ofOneRequest(row, editing(row, changes, replicas));
   return risk ? <Notice tone="warn" title={t('moves:risk.anyTool')} /> : null;
 }
