@@ -1,0 +1,132 @@
+import '../testing/engine/websocket';
+import type { NatsConnection } from 'nats.ws';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
+import { isAtLeast } from '../../scripts/cluster/version.mjs';
+import { waitFor } from '../../scripts/cluster/wait.mjs';
+import { connectAs } from '../../scripts/demo/client.mjs';
+import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import type { Command } from '../domain/actions/commands/command';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
+import { operate } from '../testing/engine/operate';
+import type { TestPage } from '../testing/engine/test-page';
+import { removalCases, type CaseConsumer, type RemovalCase } from '../testing/removal-cases';
+import { createCommands } from './create-commands';
+
+const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
+/** The cases call every stream `S`. */
+const textFor = (name: string, settings: object) => JSON.stringify(settings).replaceAll('"S.', `"${name}.`);
+const streamOf = (name: string, { stream, earlier }: Pick<RemovalCase, 'stream' | 'earlier'>, more: object = {}) =>
+  textFor(name, { name, subjects: ['S.>'], num_replicas: 3, ...stream, ...earlier, ...more });
+const consumerOf = (name: string, durable: string, settings?: object, changed?: object) =>
+  textFor(name, { durable_name: durable, ack_policy: 'explicit', ack_wait: 3600e9, ...settings, ...changed });
+
+function commandOf(name: string, given: RemovalCase): Command {
+  const { change, consumers: [first] = [] } = given;
+  const stream = keyOf(name);
+  const consumer = consumerKey(stream, consumerName('C0'));
+  if (change === 'consumerDelete') return { kind: change, consumer };
+  if (change === 'mirror') {
+    const config = JSON.stringify({ name: `MIRROR_${name}`, mirror: { name } });
+    return { kind: 'streamCreate', account: accountId('APP'), domain: domainName(''), config };
+  }
+  if ('stream' in change) return { kind: 'streamUpdate', stream, config: streamOf(name, given, change.stream) };
+  if ('create' in change) return { kind: 'consumerCreate', stream, config: consumerOf(name, 'NEW', change.create) };
+  if ('resetTo' in change) return { kind: 'consumerReset', consumer, sequence: change.resetTo };
+  if ('purgeUpTo' in change)
+    return { kind: 'streamPurge', stream, filter: null, upToSequence: change.purgeUpTo, keep: null };
+  return { kind: 'consumerUpdate', consumer, config: consumerOf(name, 'C0', first?.config, change.consumer) };
+}
+
+describeLines(
+  '2.14',
+  '2.12',
+  '2.11',
+  '2.10',
+)('what changes remove on three %s servers', (line) => {
+  let cluster: Cluster;
+  let client: NatsConnection;
+  let page: TestPage;
+  const operated = operate(
+    line,
+    () => cluster,
+    () => Promise.resolve(createCommands),
+  );
+  const { api, ask, permitted } = operated;
+  const cases = removalCases
+    .filter(({ since = 0, until = 99 }) => isAtLeast(line, 2, since) && !isAtLeast(line, 2, until))
+    .map((given, index) => ({ ...given, id: `S${index}` }));
+  const before = new Map<string, number>();
+  const countOf = (name: string) =>
+    waitFor(async () => ((await ask(`$JS.API.STREAM.INFO.${name}`)) as { state?: { messages: number } }).state, {
+      what: `the state of ${name}`,
+    }).then(({ messages }) => messages);
+
+  async function consume(name: string, durable: string, { fetched = 0, left = [], isExhausted }: CaseConsumer) {
+    const consumer = await client.jetstream().consumers.get(name, durable);
+    for (let count = 0; count < fetched; count += 1) {
+      const message = (await consumer.next())!;
+      if (!left.includes(message.seq)) await message.ackAck();
+      else if (isExhausted) await client.request(Reflect.get(message, 'reply') as string, '-NAK');
+    }
+    if (isExhausted) await waitFor(async () => (await consumer.info()).num_ack_pending === 0, { what: 'max_deliver' });
+  }
+
+  async function prepare({ id, stream = {}, consumers = [], deleted = [], earlier }: (typeof cases)[number]) {
+    await api(`STREAM.CREATE.${id}`, JSON.parse(streamOf(id, { stream })));
+    for (const [index, { config }] of consumers.entries()) {
+      const settings: unknown = JSON.parse(consumerOf(id, `C${index}`, config));
+      await api(`CONSUMER.CREATE.${id}.C${index}`, { stream_name: id, config: settings });
+    }
+    const isEverywhere = async () =>
+      (await operated.copies(id)).filter((copy) => copy.consumers === consumers.length).length ===
+      (stream['num_replicas'] ?? 3);
+    await waitFor(isEverywhere, { what: `the consumers of ${id}` });
+    for (let sent = 0; sent < 30; sent += 1) await ask(`${id}.${'abc'.charAt(sent % 3)}`, { sent });
+    for (const seq of deleted) await api(`STREAM.MSG.DELETE.${id}`, { seq });
+    for (const [index, consumer] of consumers.entries()) await consume(id, `C${index}`, consumer);
+    if (earlier) await api(`STREAM.UPDATE.${id}`, JSON.parse(streamOf(id, { stream, earlier })));
+  }
+
+  beforeAll(async () => {
+    cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, names: ['n1', 'n2', 'n3'] });
+    await cluster.waitUntilHealthy();
+    client = await connectAs(cluster, 'app');
+    for (const given of cases) await prepare(given);
+    await client.close();
+    ({ page } = await operated.connected((rows) => rows.filter(({ config }) => config).length === cases.length));
+  }, 180_000);
+  afterAll(() => {
+    operated.closePages();
+    return cluster.dispose();
+  });
+
+  it.each(cases)('$name', { timeout: 90_000 }, async (given) => {
+    const { id, removes } = given;
+    const stored = await countOf(id);
+    before.set(id, stored);
+    const plan = await permitted(page, commandOf(id, given));
+    expect(plan.removes).toEqual(removes === null ? undefined : { atLeast: removes[0], atMost: removes[1] });
+    expect(await page.call('runCommand', plan)).toMatchObject({ value: { kind: 'verified' } });
+    await waitFor(async () => stored - (await countOf(id)) >= (removes?.[0] ?? 0), { what: 'the removal' });
+  });
+
+  it('none removes more than its plan said, even at the check that servers make when they start', async () => {
+    const gone = async () => {
+      const counts = await Promise.all(cases.map(({ id }) => countOf(id)));
+      return cases.map(({ id, name, removes, atLast }, at) => ({
+        name,
+        removes,
+        atLast,
+        gone: before.get(id)! - counts[at]!,
+      }));
+    };
+    for (const { name } of cluster.servers) await cluster.stop(name);
+    await Promise.all(cluster.servers.map(({ name }) => cluster.start(name)));
+    await cluster.waitUntilHealthy();
+    const isChecked = async () => (await gone()).every((one) => one.gone >= (one.atLast ?? 0));
+    await waitFor(isChecked, { what: 'the removals that come later', timeoutMs: 240_000 });
+    expect((await gone()).filter((one) => one.gone > (one.removes?.[1] ?? 0))).toEqual([]);
+  }, 300_000);
+});
