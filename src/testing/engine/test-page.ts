@@ -37,9 +37,6 @@ interface TestTopic<Row> {
   end(): void;
 }
 
-/** In ms. A command that replicates data reads, sends and then verifies for up to 30 s. */
-const callTimeoutMs = 60_000;
-
 /** An engine that stores everything in memory. */
 export function memoryEngineDeps(): EngineDeps {
   return {
@@ -58,7 +55,8 @@ export function memoryEngineDeps(): EngineDeps {
   };
 }
 
-export function startTestPage(deps: Partial<EngineDeps> = {}): TestPage {
+/** `callTimeoutMs`: a command that replicates data reads, sends and then verifies for up to 30 s. */
+export function startTestPage(deps: Partial<EngineDeps> = {}, callTimeoutMs = 60_000): TestPage {
   const { port1, port2 } = new MessageChannel();
   const engine = startEngine(enginePort(port1), { ...memoryEngineDeps(), ...deps });
   const messages: FromEngine[] = [];

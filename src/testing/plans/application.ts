@@ -17,8 +17,8 @@ import type { NotedDelivery, ApplicationLog } from './evidence';
 import type { Oracle } from './oracle';
 import type { PlanWorld } from './world';
 
-/** In ms. */
-const trafficPause = 300;
+/** In ms. The traffic slows down, so that a long round does not fill its streams. */
+const firstPause = 300;
 
 export class Application {
   readonly ledger: ApplicationLog;
@@ -56,7 +56,7 @@ export class Application {
   async runTraffic(signal: AbortSignal): Promise<void> {
     const { traffic, readers } = this.scene;
     const repeat = async (step: (turn: number) => Promise<unknown>) => {
-      for (let turn = 0; !signal.aborted; turn++) await Promise.all([step(turn), sleep(trafficPause)]);
+      for (let turn = 0; !signal.aborted; turn++) await Promise.all([step(turn), sleep(firstPause + turn * 10)]);
     };
     await Promise.all([
       traffic !== 'none' && repeat((turn) => this.#publish(topics[turn % topics.length]!)),
@@ -105,7 +105,10 @@ export class Application {
 
   #note({ name }: SceneConsumer, message: Msg, delivery: NotedDelivery): void {
     const own = this.ledger.deliveries.get(name)!;
-    const id = idOf(message.string());
+    // A delivery of only the headers has no body, but the subject for its acknowledgement has the sequence.
+    const bySequence = () =>
+      this.ledger.published.findLastIndex(({ seq }) => String(seq) === message.reply!.split('.').at(-4));
+    const id = message.data.length > 0 ? idOf(message.string()) : bySequence();
     // After a reset, a message can be acknowledged a second time.
     if (own.get(id)?.fate !== 'acked') own.set(id, delivery);
   }

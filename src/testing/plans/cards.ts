@@ -99,6 +99,17 @@ const unpin: Card = (random, name, line) => {
   return { ...(isAtLeast(line, 2, 11) ? withUnread(scene, pinning) : scene), wish: { kind: 'consumerUnpin' } };
 };
 
+/** A backup holds no consumer that is in memory, and from 2.15 on no acknowledgement above a consumer's ack floor. */
+export const restoreCards = [1, 2, 3, 3].map((size): Card => (random, name) => {
+  const scene = randomScene(random, name, { replicas: [size], storage: 'file', isStill: true });
+  const readers = scene.readers.map((one) => ({
+    ...one,
+    settings: {},
+    fates: one.fates.filter((fate) => fate !== 'exhausted').sort(),
+  }));
+  return { ...scene, readers, wish: { kind: 'streamRestore' } };
+});
+
 const kept: Needs = { retentions: ['limits'], isStill: true };
 const replicated: Needs = { retentions: ['interest', 'workqueue'], replicas: [2, 3], hasReader: true };
 

@@ -63,14 +63,25 @@ export interface Evidence {
   readonly ledger: ApplicationLog;
   /** The id of the first message that was published after the plan. */
   readonly firstOfTraffic: number;
-  /** When the plan was made, and when all had come to rest. */
+  /** Before the plan was made, and when all had come to rest. */
   readonly before: Reading;
   readonly after: Reading;
-  readonly plan: Pick<Plan, 'permit' | 'effect' | 'risk' | 'removes'> & { readonly losesPositions?: readonly string[] };
+  /** Servers remove exhausted messages at any time, so only these were surely there to be counted. */
+  readonly idsAfterPlan: readonly number[];
+  readonly plan: Pick<Plan, 'permit' | 'effect' | 'risk' | 'removes' | 'losesPositions'>;
   /** `null`: the plan was refused. */
   readonly outcome: Outcome | null;
   readonly times: { readonly planned: number; readonly ended: number; readonly read: number };
   readonly kill: Kill | null;
+}
+
+export interface FoundLoss {
+  /** `replica`: one replica lacks messages. `recentAcks`: only acknowledgements that came after the plan are lost. */
+  readonly kind: 'messages' | 'replica' | 'position' | 'recentAcks';
+  readonly consumer: string | null;
+  /** Of the replica, if the loss is that of one. */
+  readonly server?: string;
+  readonly text: string;
 }
 
 /** Whether a request may have reached the servers. */

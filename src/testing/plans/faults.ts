@@ -21,6 +21,17 @@ export class Faults {
     this.#awaited = new Set(round.cases.map(({ name }) => name));
   }
 
+  /**
+   * The set-up updates each stream, and a server of 2.11 that crashes before its next meta snapshot deletes the streams
+   * that were updated. A server takes a snapshot when it becomes the meta leader.
+   */
+  async afterSetUp(): Promise<void> {
+    const { cluster } = this.world;
+    if (this.round.fault === 'none' || !cluster.version.startsWith('2.11.')) return;
+    for (const preferred of [survivor, 'n3', victim, await cluster.waitForMetaLeader()])
+      await this.#stepDownUntil((leader) => leader === preferred, { placement: { preferred } });
+  }
+
   async beforePlans(): Promise<void> {
     const { fault } = this.round;
     if (fault === 'outage') await this.#startStuckMoves();
@@ -76,20 +87,27 @@ export class Faults {
   /** The meta leader still takes a frozen server for a target, and a move to it does not end. */
   async #startStuckMoves(): Promise<void> {
     const { cluster } = this.world;
-    const ask = (what: string, body?: object) =>
-      request(cluster.server(survivor).clientPort, cluster.logins.admin, `$JS.API.${what}`, body);
-    const isLedElsewhere = async () => {
-      if ((await cluster.waitForMetaLeader()) !== victim) return true;
-      await ask('META.LEADER.STEPDOWN');
-      return false;
-    };
-    await waitFor(isLedElsewhere, { what: 'another meta leader', intervalMs: 500 });
+    await this.#stepDownUntil((leader) => leader !== victim);
     await cluster.freeze(victim);
     const moved = this.round.cases.filter(({ wish }) => wish.kind === 'streamCancelMove');
     await Promise.all(
       moved.map(({ name, members }) =>
-        ask(`ACCOUNT.STREAM.MOVE.APP.${name}`, { server: members[0], tags: tagsOf(victim) }),
+        this.#ask(`ACCOUNT.STREAM.MOVE.APP.${name}`, { server: members[0], tags: tagsOf(victim) }),
       ),
     );
+  }
+
+  async #stepDownUntil(isWanted: (leader: string) => boolean, body?: object): Promise<void> {
+    const isDone = async () => {
+      if (isWanted(await this.world.cluster.waitForMetaLeader())) return true;
+      await this.#ask('META.LEADER.STEPDOWN', body);
+      return false;
+    };
+    await waitFor(isDone, { what: 'another meta leader', intervalMs: 500, timeoutMs: 60_000 });
+  }
+
+  #ask(what: string, body?: object): Promise<unknown> {
+    const { cluster } = this.world;
+    return request(cluster.server(survivor).clientPort, cluster.logins.admin, `$JS.API.${what}`, body);
   }
 }

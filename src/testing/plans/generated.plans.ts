@@ -57,7 +57,7 @@ test(`plans name what they remove on nats-server ${line}`, { timeout: 1_800_000 
   }
   const dealt = dealRounds(seed, line, count);
   const [small, large] = [dealt.small.flatMap(chosen), dealt.large.flatMap(chosen)];
-  await Promise.all([playAll(small).then(() => playAll(large)), playAll(large)]);
+  await Promise.all([playAll(small).then(() => playAll(large)), playAll(large), playAll(large)]);
 
   for (const one of cases) prove(line, one.case.wish.kind, resultOf(one));
   const wrong = trials.filter(({ verdict }) => verdict.breaches.length > 0);

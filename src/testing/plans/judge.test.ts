@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { Outcome } from '../../domain/actions/commands/command';
+import type { NotVerifiedReason, Outcome } from '../../domain/actions/commands/command';
 import { keysOf, second, streamSettings, type PlanCase, type Fate, type Settings, type Wish } from './case';
 import type { NotedDelivery, Evidence, Kill, ReportedPosition, Replica } from './evidence';
 import { judge } from './judge';
 
 const verified: Outcome = { kind: 'verified', result: { kind: 'done' }, tookMs: 1 };
-const notVerified = (reason: string) => ({ kind: 'notVerified', reason }) as Outcome;
+const notVerified = (reason: NotVerifiedReason): Outcome => ({ kind: 'notVerified', reason });
 const move: Wish = { kind: 'streamMove', from: 'n4' };
 const edit = (change: Settings): Wish => ({ kind: 'streamUpdate', setting: 'any', change });
 const crash: Kill = { servers: ['n4'], at: 2000, backAt: 8000 };
@@ -51,6 +51,7 @@ function evidenceOf(wish: Wish, story: Story, fates: readonly Fate[] = ['exhaust
       deliveries: new Map([['C', new Map(deliveries)]]),
     },
     firstOfTraffic: 10,
+    idsAfterPlan: range(0, 9),
     before: { config: {}, ids: range(0, 9), replicas: [replicaOf(range(1, 10), [position])] },
     after: {
       config: { ...streamSettings(scene), ...changed, ...story.config },
@@ -173,6 +174,12 @@ describe('kills', () => {
     expect(broken(move, { ...emptied, plan, outcome, kill: null })).toEqual(['unnamedLoss']);
   });
 
+  it('accepts a loss by a crash after the outcome only for a risk that lasts', () => {
+    const later = { ...emptied, kill: { ...crash, at: 6000 } };
+    expect(broken(move, { ...later, plan: { risk: 'crashAfterUpdate' } })).toEqual([]);
+    expect(broken(move, { ...later, plan: { risk: 'crashDuringScaling' } })).toEqual(['verifiedAfterLoss']);
+  });
+
   it('blames the kill only if the single replica was in the memory of that server', () => {
     const wish = edit({ description: 'new' });
     const memory = { left: [], kill: crash, scene: { storage: 'memory' } } as const;
@@ -194,6 +201,14 @@ describe('kills', () => {
 });
 
 describe('outcomes', () => {
+  it('tells a copy that a crash has interrupted from one that has dropped messages', () => {
+    const copied = (lastSeq: number, outcome: Outcome) =>
+      broken(move, { kill: crash, outcome, replicas: [{}, { server: 'n1', messages: 4, lastSeq }] });
+    expect(copied(4, notVerified('timeout'))).toEqual([]);
+    expect(copied(10, notVerified('timeout'))).toEqual(['unnamedLoss']);
+    expect(copied(4, verified)).toEqual(['verifiedAfterLoss']);
+  });
+
   it('finds a false alarm', () => {
     expect(broken(move, { outcome: notVerified('dataMissing') })).toEqual(['falseAlarm']);
   });

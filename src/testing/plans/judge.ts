@@ -1,8 +1,8 @@
 /** Compares what a plan named, and what its outcome claimed, with what happened on the servers. */
 import { keysOf, streamSettings, type Settings, type Wish } from './case';
-import { wasSent, type Evidence } from './evidence';
+import { wasSent, type Evidence, type FoundLoss } from './evidence';
 import { holdersOf, reasonOfKill } from './kill-losses';
-import { goneMessages, listed, lossesIn, type FoundLoss } from './losses';
+import { goneMessages, listed, lossesIn } from './losses';
 import { isRemovedByChange } from './removal-rules';
 
 export interface Breach {
@@ -20,7 +20,7 @@ export function judge(evidence: Evidence): PlanVerdict {
   const { outcome } = evidence;
   const losses = lossesIn(evidence);
   const verdicts = losses.map((loss) => judgeLoss(evidence, loss));
-  const isAlarm = outcome?.kind === 'notVerified' && outcome.reason.startsWith('dataMissing');
+  const isAlarm = outcome?.kind === 'notVerified' && outcome.reason === 'dataMissing';
   const breaches: readonly Breach[] = [
     ...verdicts.filter((one) => typeof one !== 'string'),
     ...(isAlarm && losses.length === 0 ? [{ rule: 'falseAlarm', text: 'nothing is missing' } as const] : []),
@@ -41,12 +41,25 @@ function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
     if (loss.consumer !== null && losesPositions.includes(keysOf(scene.name, loss.consumer).consumer))
       return 'the plan named the consumer';
   }
+  if (isStillCopying(evidence, loss)) return unfinishedCopy;
   const isVerified = outcome?.kind === 'verified';
   const isKillDuring = wasSent(evidence) && kill !== null && kill.at <= times.ended;
-  const excuse = reasonOfKill(evidence, loss) ?? (isKillDuring && risk !== undefined ? `the plan named ${risk}` : null);
+  // All but one of the risks are also of a crash soon after the change.
+  const isAtRisk =
+    risk === 'crashDuringScaling' ? isKillDuring : risk !== undefined && wasSent(evidence) && kill !== null;
+  const excuse = reasonOfKill(evidence, loss) ?? (isAtRisk ? `the plan named ${risk}` : null);
   if (excuse === null) return { rule: isVerified ? 'verifiedAfterLoss' : 'unnamedLoss', text: loss.text };
   const vouches = isVerified && changesPeers(scene.wish) && isKillDuring && couldBeSeen(evidence, loss);
   return vouches ? { rule: 'verifiedAfterLoss', text: `${loss.text}; ${excuse}` } : excuse;
+}
+
+export const unfinishedCopy = 'a new replica had not caught up, and the change was not verified';
+
+/** A new replica that is behind has lost nothing, unlike one that is at the last sequence and still lacks messages. */
+function isStillCopying({ outcome, kill, after, case: scene }: Evidence, { kind, server = '' }: FoundLoss): boolean {
+  if (kind !== 'replica' || kill === null || outcome?.kind !== 'notVerified') return false;
+  const own = after.replicas.find((one) => one.server === server)?.lastSeq ?? 0;
+  return !scene.members.includes(server) && after.replicas.some(({ lastSeq }) => lastSeq > own);
 }
 
 /** What the killed server alone has lost shows only when it is back. Conclave cannot know of later acknowledgements. */
@@ -64,10 +77,10 @@ function changesPeers(wish: Wish): boolean {
 
 /** The bounds are of the messages stored at the plan. One that only later traffic or time removed may be counted or not. */
 function outOfBounds(evidence: Evidence): readonly Breach[] {
-  const { plan, outcome, firstOfTraffic } = evidence;
+  const { plan, outcome, firstOfTraffic, idsAfterPlan } = evidence;
   const { atLeast, atMost } = (wasSent(evidence) ? plan.removes : undefined) ?? { atLeast: 0, atMost: 0 };
   const gone = goneMessages(evidence).filter(({ id }) => id < firstOfTraffic);
-  const byChange = gone.filter((one) => isRemovedByChange(evidence, one));
+  const byChange = gone.filter((one) => idsAfterPlan.includes(one.id) && isRemovedByChange(evidence, one));
   if (atMost !== null && byChange.length > atMost)
     return [{ rule: 'tooMany', text: `the plan counted at most ${atMost}, and ${listed(byChange)} went` }];
   if (outcome?.kind === 'verified' && gone.length < atLeast)
@@ -80,7 +93,9 @@ function misconfigured(evidence: Evidence): readonly Breach[] {
   const { outcome, after, case: scene } = evidence;
   const { wish } = scene;
   const { config } = after;
-  if (config === null) return [];
+  // With these outcomes, Conclave says that a person has to finish the change.
+  const isHandedOver = outcome?.kind === 'notVerified' && ['dataMissing', 'settingsLeft'].includes(outcome.reason);
+  if (config === null || isHandedOver) return [];
   const old = streamSettings(scene);
   const planned = {
     ...old,

@@ -1,31 +1,41 @@
 /** What a kill loses by itself, whatever Conclave does. Each reason is as narrow as the servers' guarantees. */
-import type { Wish } from './case';
-import type { Evidence, Reading } from './evidence';
-import type { FoundLoss } from './losses';
+import type { StreamScene, Wish } from './case';
+import type { Evidence, FoundLoss, Reading } from './evidence';
 
-export function reasonOfKill({ kill, case: scene, before, after }: Evidence, loss: FoundLoss): string | null {
+export function reasonOfKill(evidence: Evidence, { kind, consumer, server }: FoundLoss): string | null {
+  const { kill, case: scene, before } = evidence;
   if (kill === null) return null;
-  const wasOnlyThere = (consumer: string | null) =>
-    [before, after].some((reading) => {
-      const holders = holdersOf(reading, consumer);
-      return holders.length > 0 && holders.every((server) => kill.servers.includes(server));
-    });
-  if (scene.storage === 'memory' && wasOnlyThere(null)) return 'only in memory';
-  const isOnKilled = kill.servers.some((server) => server === loss.server);
+  if (wasOnlyInKilledMemory(evidence, null) || wasOnlyInKilledMemory(evidence, consumer)) return 'only in memory';
+  const isOnKilled = kill.servers.some((one) => one === server);
   // While it catches up, such a replica discards what the consumers that it knows do not want.
-  const mayNotKnow = scene.retention === 'interest' && (scene.storage === 'memory' || widensInterest(scene.wish));
-  if (loss.kind === 'replica' && isOnKilled && mayNotKnow)
+  const hasNewConsumers = widensInterest(scene.wish) || scene.readers.some(({ name }) => isInMemory(scene, name));
+  if (kind === 'replica' && isOnKilled && scene.retention === 'interest' && hasNewConsumers)
     return 'a restarted replica of an interest stream did not know its consumers';
-  if (loss.consumer === null) return null;
-  const reader = scene.readers.find(({ name }) => name === loss.consumer);
-  const isInMemory = scene.storage === 'memory' || reader?.settings['mem_storage'] === true;
-  const killedCopies = holdersOf(before, loss.consumer).filter((server) => kill.servers.includes(server));
-  if (isInMemory && isOnKilled && killedCopies.length > 1) return 'in memory on a majority of its servers';
-  if (!wasOnlyThere(loss.consumer)) return null;
-  if (isInMemory) return 'only in memory';
+  if (consumer === null) return null;
+  const killedCopies = holdersOf(before, consumer).filter((one) => kill.servers.includes(one));
+  if (isInMemory(scene, consumer) && isOnKilled && killedCopies.length > 1)
+    return 'in memory on a majority of its servers';
+  if (!wasOnlyOnKilled(evidence, consumer)) return null;
   if (kill.backAt === null) return 'only on a server that is gone';
   // A consumer with one replica confirms an acknowledgement first, and writes its state a moment later.
-  return loss.kind === 'recentAcks' ? 'acknowledgements not yet on disk' : null;
+  return kind === 'recentAcks' ? 'acknowledgements not yet on disk' : null;
+}
+
+/** Here and below, a `consumer` of `null` stands for the stream. */
+export function wasOnlyInKilledMemory(evidence: Evidence, consumer: string | null): boolean {
+  return isInMemory(evidence.case, consumer) && wasOnlyOnKilled(evidence, consumer);
+}
+
+function isInMemory({ storage, readers }: StreamScene, consumer: string | null): boolean {
+  return storage === 'memory' || readers.some(({ name, settings }) => name === consumer && 'mem_storage' in settings);
+}
+
+/** Before the action, or after it: the kill may have come at either time. */
+function wasOnlyOnKilled({ kill, before, after }: Evidence, consumer: string | null): boolean {
+  return [before, after].some((reading) => {
+    const holders = holdersOf(reading, consumer);
+    return holders.length > 0 && holders.every((server) => kill?.servers.includes(server));
+  });
 }
 
 function widensInterest(wish: Wish): boolean {

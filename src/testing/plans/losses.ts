@@ -1,16 +1,7 @@
 /** What has disappeared from a stream and its consumers that neither a rule of the servers nor traffic explains. */
 import type { SceneConsumer } from './case';
-import { wasSent, type Evidence, type ReportedPosition, type SentMessage } from './evidence';
+import { wasSent, type Evidence, type FoundLoss, type ReportedPosition, type SentMessage } from './evidence';
 import { mayBeRemoved, stateOf } from './removal-rules';
-
-export interface FoundLoss {
-  /** `replica`: one replica lacks messages. `recentAcks`: only acknowledgements that came after the plan are lost. */
-  readonly kind: 'messages' | 'replica' | 'position' | 'recentAcks';
-  readonly consumer: string | null;
-  /** Of the replica, if the loss is that of one. */
-  readonly server?: string;
-  readonly text: string;
-}
 
 /** The acknowledged messages that were stored when the plan was made or came later, and that no client can read. */
 export function goneMessages({ ledger, before, after, firstOfTraffic }: Evidence): readonly SentMessage[] {

@@ -6,10 +6,9 @@ import { rescueChecks, type Command, type Outcome, type Plan } from '../../domai
 import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
 import { serverName } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
-import type { TestPage } from '../engine/test-page';
 import { account, domain, keysOf, readerSettings, streamSettings, victim, type PlanCase } from './case';
 import { backUpAndDelete } from './restore';
-import type { PlanWorld } from './world';
+import type { OpenConclave, PlanWorld } from './world';
 
 interface Planned {
   readonly plan: Plan;
@@ -23,7 +22,12 @@ const unseen: readonly RefusalReason[] = [
 ];
 
 /** Waits for up to `patience` ms for a refusal to pass, as a person with the dialog open would. */
-export async function planCase(world: PlanWorld, page: TestPage, one: PlanCase, patience: number): Promise<Planned> {
+export async function planCase(
+  world: PlanWorld,
+  { page, finish }: OpenConclave,
+  one: PlanCase,
+  patience: number,
+): Promise<Planned> {
   const deadline = Date.now() + patience;
   async function planOf(command: Command): Promise<Plan> {
     const decided = async () => {
@@ -49,7 +53,7 @@ export async function planCase(world: PlanWorld, page: TestPage, one: PlanCase, 
   const run = async () => {
     const outcome = await page.call('runCommand', plan);
     if (!outcome.ok) throw new Error(outcome.error.code);
-    return outcome.value;
+    return finish(plan, outcome.value);
   };
   return { plan, run };
 }

@@ -25,6 +25,7 @@ interface StreamInfo {
   readonly cluster: { readonly leader?: string; readonly replicas?: readonly { readonly name: string }[] };
 }
 
+const missing = { messages: 0, firstSeq: 0, lastSeq: 0, consumers: [] };
 const noMessage = 10037;
 /** The cases that ask within this time share one request to each server (ms). */
 const gatherFor = 500;
@@ -51,7 +52,7 @@ export class Oracle {
     return this.#asClient(name, replicas).catch(unread);
   }
 
-  /** A server that still lists a replica that it has given up is left out. */
+  /** A server that still lists a replica that it has given up is left out, and a peer without one is empty. */
   async #asClient(name: string, reported: readonly Replica[]): Promise<Reading> {
     const { config, state, cluster } = await this.world.api<StreamInfo>(`STREAM.INFO.${name}`, {}, streamNotFound);
     if (config === undefined) return { config: null, ids: [], replicas: [] };
@@ -61,7 +62,10 @@ export class Oracle {
     const known = this.#read.get(name);
     const ids = known?.figures === figures ? known.ids : await this.#messages(name);
     this.#read.set(name, { figures, ids });
-    return { config, ids, replicas: reported.filter(({ server }) => members.includes(server)) };
+    const replicas = this.#running()
+      .filter((server) => members.includes(server))
+      .map((server) => reported.find((one) => one.server === server) ?? { ...missing, server });
+    return { config, ids, replicas };
   }
 
   async #messages(name: string): Promise<readonly number[]> {
@@ -79,10 +83,13 @@ export class Oracle {
     }
   }
 
+  #running(): readonly string[] {
+    return this.world.cluster.servers.flatMap(({ name, state }) => (state === 'running' ? [name] : []));
+  }
+
   async #monitor() {
     const { cluster } = this.world;
-    const running = cluster.servers.filter(({ state }) => state === 'running');
-    const reports = running.map(async ({ name: server }) => {
+    const reports = this.#running().map(async (server) => {
       const jsz = (await cluster.monitor(server, '/jsz?acc=APP&streams=true&consumers=true')) as Jsz;
       const details = (jsz.account_details ?? []).flatMap(({ stream_detail: streams }) => streams ?? []);
       return details.map(({ name, state, consumer_detail: consumers = [] }) => ({

@@ -7,7 +7,7 @@ import { Application } from './application';
 import type { PlanCase } from './case';
 import type { Evidence, Reading } from './evidence';
 import { Faults } from './faults';
-import { judge, type PlanVerdict } from './judge';
+import { judge, unfinishedCopy, type PlanVerdict } from './judge';
 import { planCase } from './operator';
 import { Oracle } from './oracle';
 import type { Round } from './rounds';
@@ -18,8 +18,8 @@ export interface Trial {
   readonly verdict: PlanVerdict;
 }
 
-/** How long a stream may take to come to rest, and how long it must then stay unchanged, or without a leader (ms). */
-const [restWithin, restFor, unreadableFor] = [60_000, 2000, 15_000];
+/** How long a stream may take to come to rest, and how long it must then stay unchanged, or stuck (ms). */
+const [restWithin, restFor, stuckFor] = [60_000, 2000, 15_000];
 
 export async function playRound(line: Line, round: Round, commands: CommandFactory): Promise<readonly Trial[]> {
   const world = await startWorld(line);
@@ -41,15 +41,16 @@ async function play(
   const oracle = new Oracle(world);
   const faults = new Faults(world, round);
   const staged = await Promise.all(round.cases.map((one) => stage(world, oracle, one)));
-  const page = await openConclave(world, commands, (subject) => faults.beforeChange(subject));
-  const streams = page.watch('streams');
+  await faults.afterSetUp();
+  const conclave = await openConclave(world, commands, (subject) => faults.beforeChange(subject));
+  const streams = conclave.page.watch('streams');
   const isSeen = ({ name }: PlanCase) => streams.rows().some((row) => row.name === name && row.config !== null);
   await streams.until(() => round.cases.every(isSeen), 'the streams of the round', 60_000);
   streams.end();
   await faults.beforePlans();
 
   const plan = async (one: PlanCase) => {
-    const { plan: made, run } = await planCase(world, page, one, patienceOf(round, one));
+    const { plan: made, run } = await planCase(world, conclave, one, patienceOf(round, one));
     return { plan: made, run: once(run), planned: Date.now() };
   };
   const shared = once(() => plan(round.cases[0]!));
@@ -58,9 +59,11 @@ async function play(
     staged.map(async ({ application, ...known }) => {
       try {
         const { plan: made, run, planned } = await (round.isShared ? shared() : plan(known.case));
+        const read = await oracle.read(known.case.name);
+        const idsAfterPlan = read.failure === undefined ? read.ids : known.before.ids;
         working.push(application.runTraffic(traffic.signal));
         const outcome = made.permit.kind === 'allowed' ? await run() : null;
-        return { ...known, ledger: application.ledger, plan: made, outcome, planned, ended: Date.now() };
+        return { ...known, idsAfterPlan, ledger: application.ledger, plan: made, outcome, planned, ended: Date.now() };
       } finally {
         faults.stopAwaiting(known.case.name);
       }
@@ -119,8 +122,9 @@ async function judgeAtRest(oracle: Oracle, name: string, evidenceOf: (after: Rea
     const evidence = evidenceOf(after);
     const verdict = judge(evidence);
     const isMoving = after.config !== null && after.replicas.length > Number(after.config['num_replicas']);
-    const isAtRest = !isMoving && Date.now() - last.since >= (after.failure === undefined ? restFor : unreadableFor);
-    const isDecided = verdict.breaches.every(({ rule }) => rule === 'tooMany');
+    const isStuck = after.failure !== undefined || verdict.excuses.includes(unfinishedCopy);
+    const isAtRest = !isMoving && Date.now() - last.since >= (isStuck ? stuckFor : restFor);
+    const isDecided = verdict.breaches.every(({ rule }) => rule === 'tooMany' || rule === 'falseAlarm');
     if ((isAtRest && isDecided) || Date.now() > deadline) return { evidence, verdict };
     await sleep(restFor / 2);
   }

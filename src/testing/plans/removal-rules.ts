@@ -1,6 +1,7 @@
 /** Which messages a server may remove by its documented rules. It shares no code with Conclave's own calculation. */
 import { hour, messageBytes, readerSettings, streamSettings, type SceneConsumer, type Settings } from './case';
 import { wasSent, type Evidence, type SentMessage } from './evidence';
+import { wasOnlyInKilledMemory } from './kill-losses';
 
 /** `plan`: as if the change had been made the moment it was planned. `end`: with the traffic and the time since. */
 export type Horizon = 'plan' | 'end';
@@ -58,12 +59,14 @@ function newerThan({ case: scene, ledger, before, firstOfTraffic }: Evidence, { 
 
 /** Where a message stands with one consumer, with or without the change. */
 export function stateOf(
-  { case: scene, ledger, plan }: Evidence,
+  evidence: Evidence,
   reader: SceneConsumer,
   { id, topic, seq }: SentMessage,
   moment: Horizon,
   isChanged: boolean,
 ): 'unwanted' | 'needed' | 'done' {
+  const { case: scene, ledger, plan } = evidence;
+  if (moment === 'end' && wasOnlyInKilledMemory(evidence, reader.name)) return 'unwanted';
   const wish = isChanged && reader === scene.readers[0] ? scene.wish : null;
   const change = wish?.kind === 'consumerUpdate' ? wish.change : {};
   const config = readerSettings(scene.name, reader);

@@ -1,6 +1,6 @@
 /** Deals the cases of a seed into rounds. A round has a cluster of its own, on which its cases run side by side. */
 import { Random } from '../asset-config/random';
-import { deck, firstCards, outageCards, peerCards, plain, type Card } from './cards';
+import { deck, firstCards, outageCards, peerCards, plain, restoreCards, type Card } from './cards';
 import { shuffled, type PlanCase, type PlainKind } from './case';
 
 /**
@@ -49,12 +49,9 @@ export function dealRounds(seed: number, line: string, count: number) {
   const ofServers = (['metaStepDown', 'serverReload', 'clientNudge', 'clientClose'] as const).map((kind) =>
     plain(kind),
   );
-  const restores = [1, 2, 3, 3].map((size) =>
-    plain('streamRestore', { replicas: [size], storage: 'file', isStill: true }),
-  );
   /** These mostly wait. */
   const small = [
-    roundOf('none', restores),
+    roundOf('none', restoreCards),
     roundOf('none', ofServers),
     roundOf('none', witnesses('serverEvacuate', [1, 2, 3, 3, 3]), true),
     roundOf('death', witnesses('serverRemove', [1, 1, 2, 3, 3]), true),

@@ -5,13 +5,15 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import type { Outcome, Plan } from '../../domain/actions/commands/command';
 import { rescueAfter } from '../../domain/actions/rules/meta-rescue';
-import type { CommandFactory } from '../../engine/deps';
+import type { CommandFactory, EngineDeps } from '../../engine/deps';
 import { connectTransport } from '../../transport/connect';
 import { startTestPage } from '../engine/test-page';
 import { leaderlessLonger } from '../leaderless';
-import { servers, tagsOf } from './case';
+import { account, servers, tagsOf } from './case';
 import { emptyStream } from './edits';
+import { sharedRead } from './shared-read';
 
 export type PlanWorld = Awaited<ReturnType<typeof startWorld>>;
 
@@ -56,20 +58,31 @@ export async function startWorld(line: Line) {
 
 export const streamNotFound = 10059;
 
+export type OpenConclave = Awaited<ReturnType<typeof openConclave>>;
+
+/** In ms. A change of peers has deadlines for its checks, the copy and the comparison, one after the other. */
+const [outcomeWithin, backgroundFor] = [180_000, 60_000];
+
 /** `beforeChange` gets the subject of each request that changes something, and can hold it back. */
 export async function openConclave(
   { cluster, onClose }: PlanWorld,
   createCommands: CommandFactory,
   beforeChange: (subject: string) => Promise<void>,
 ) {
-  const asManyOperators: CommandFactory = (deps) =>
-    createCommands({
+  let commands: ReturnType<CommandFactory> | undefined;
+  // An engine changes the peers of one stream at a time, and reads for one command at a time. An engine for each case
+  // would cost too much CPU time, so the cases share one, without that lock and with common reads.
+  const asManyOperators: CommandFactory = (deps) => {
+    const readMeta = sharedRead(() => deps.read({ kind: 'meta' }));
+    const readAccount = sharedRead(() => deps.read({ kind: 'account', account, withAllConsumers: true }));
+    return (commands = createCommands({
       ...deps,
-      // An engine changes the peers of one stream at a time. An engine for each case would cost too much CPU time.
       exclusively: (run) => run(),
+      read: ({ kind }) => (kind === 'meta' ? readMeta() : readAccount()),
       model: () => leaderlessLonger(deps.model(), rescueAfter),
-    });
-  const page = startTestPage({
+    }));
+  };
+  const deps: Partial<EngineDeps> = {
     commands: () => Promise.resolve(asManyOperators),
     connectTransport: async (...args) => {
       const dialled = await connectTransport(...args);
@@ -81,7 +94,8 @@ export async function openConclave(
       };
       return dialled;
     },
-  });
+  };
+  const page = startTestPage(deps, outcomeWithin);
   onClose(() => page.close());
   const { user, password } = cluster.logins.admin;
   const answer = await page.call('connect', {
@@ -91,5 +105,14 @@ export async function openConclave(
     accountPrefix: '{account}.$JS.API',
   });
   if (!answer.ok) throw new Error(answer.error.code);
-  return page;
+
+  /** Follows a change that goes on in the background to its outcome, as a run does. */
+  async function finish(plan: Plan, outcome: Outcome): Promise<Outcome> {
+    if (commands === undefined || outcome.kind !== 'notVerified' || outcome.reason !== 'running') return outcome;
+    const deadline = Date.now() + backgroundFor;
+    const last = await commands.finishStep(plan, outcome, () => Date.now() > deadline, {});
+    // A run calls a move aborted once it has taken it back, but it was sent.
+    return last.kind === 'aborted' ? { kind: 'notVerified', reason: 'calledOff' } : last;
+  }
+  return { page, finish };
 }
