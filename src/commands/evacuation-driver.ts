@@ -229,11 +229,16 @@ export class EvacuationDriver {
     else if (isFailure(outcome)) this.#requestFailed(outcome);
   }
 
-  /** Waits until the data has been compared. If that is after a pause or a cancellation, only the finding reports a loss. */
+  /** Waits until the data has been compared. After a cancellation, only the finding reports a loss. */
   async #send(command: Command, isCancelled?: () => boolean): Promise<Outcome> {
     const deps = this.#acting;
     const outcome = await runWithLockHeld(deps, command, isCancelled);
-    return deps.peerChanges.finish(deps, command, outcome, () => this.#ended || this.#known.state.kind !== 'running');
+    return deps.peerChanges.finish(
+      deps,
+      command,
+      outcome,
+      () => this.#ended || this.#known.state.kind.startsWith('cancel'),
+    );
   }
 
   /** The model shows the result: the leader is checked before each step. */

@@ -3,7 +3,7 @@ import { controlNeeds } from '../../contract/features/runs';
 import { subjectOf } from '../../domain/actions/commands/subject';
 import type { StreamKey } from '../../domain/base/ids';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { isBulk, nameOfTask, phaseOfRun, type Run, type RunTask } from '../../domain/runs/run';
+import { isBulk, isJob, nameOfTask, phaseOfRun, type Run, type RunTask } from '../../domain/runs/run';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { controlRun } from '../../state/actions/use-runs';
 import { useVerifications } from '../../state/cluster/use-verifications';
@@ -87,6 +87,7 @@ export function RunItem({ run, isStale, onResume, onLeave }: RunItemProps) {
           </Button>
         )}
       </div>
+      {task.kind === 'peerChange' && <Steps run={run.id} showsAll={false} />}
       {hasSteps && (showsSteps || phaseOfRun(run) === 'idle') && <Steps run={run.id} showsAll={showsSteps} />}
     </li>
   );
@@ -137,7 +138,7 @@ function titleOf(t: Translate, task: RunTask): string {
 function describeProgress(t: Translate, { task, progress: { done, of } }: Run): string {
   if (task.kind === 'maintenance') return t('runs:stepsSeen', { done, of });
   if (task.kind === 'streamingMove' || task.kind === 'publishMany') return t('runs:messages', { done, of });
-  const format = 'stream' in task && task.kind !== 'peerChange' ? formatBytes : formatCount;
+  const format = isJob(task) ? formatBytes : formatCount;
   return t('runs:progress', { done: format(done), of: format(Math.max(of, done)) });
 }
 

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { isBulk, nameOfTask, phaseOfRun } from '../../domain/runs/run';
+import { isBulk, isJob, nameOfTask, phaseOfRun } from '../../domain/runs/run';
 import { useRuns } from '../../state/actions/use-runs';
 import { beginWork, useWorkInProgress, workInProgress } from '../../state/actions/work-in-progress';
 import { useEngine } from '../../state/engine/engine-context';
@@ -31,11 +31,10 @@ function useRunsAsWork() {
   useEffect(() => {
     const active = runs.filter((run) => isDriven && phaseOfRun(run) === 'active');
     const ends = active.flatMap(({ task }) => {
-      if (task.kind === 'peerChange') return beginWork({ kind: 'streams', name: '', account: null });
-      if ('stream' in task || task.kind === 'maintenance') return [];
+      if (isJob(task) || task.kind === 'maintenance') return [];
       const account = 'choices' in task ? task.choices.account : null;
       return beginWork({
-        kind: isBulk(task) || task.kind === 'spread' ? 'streams' : task.kind,
+        kind: isBulk(task) || task.kind === 'spread' || task.kind === 'peerChange' ? 'streams' : task.kind,
         name: nameOfTask(task),
         account,
       });

@@ -99,12 +99,14 @@ describe('an R2 interest stream on 2.15', () => {
     expect(JSON.stringify(stream.config)).not.toContain(realSettingsKey);
   });
 
-  it('is not set back while its new replica is behind', async () => {
+  it('is neither set back nor changed again while its new replica is behind', async () => {
     const { stream, plan, run, sent, clock } = await moving(true);
     stream.behind.set('n4', 50);
     expect(await run(await plan(move))).toMatchObject({ value: { kind: 'notVerified', reason: 'running' } });
     await clock.advance(60_000);
     expect(sent).toEqual(['update limits', 'move limits']);
+    const scale = await plan({ kind: 'streamScale', stream: move.stream, replicas: 1 });
+    expect(await run(scale)).toMatchObject({ value: { kind: 'aborted', reason: 'changing' } });
     stream.behind.clear();
     await clock.advance(20_000);
     expect(sent.at(-1)).toBe('update interest');

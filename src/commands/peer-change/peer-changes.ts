@@ -1,6 +1,8 @@
+import { stepStateOf } from '../../domain/actions/balance/run-steps';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
+import type { RunState } from '../../domain/runs/run';
 import { sleep } from '../../lib/waiting';
 import type { PipelineDeps } from '../deps';
 import { send } from '../run';
@@ -24,6 +26,7 @@ export interface PeerChangeOrder {
 }
 
 interface Followed {
+  readonly isDetour: boolean;
   /** `null` until there is an outcome, be it only that the change is still running. */
   outcome: Outcome | null;
   isOver: boolean;
@@ -41,8 +44,17 @@ export class PeerChanges {
 
   run(deps: PipelineDeps, order: PeerChangeOrder): Promise<Outcome> {
     const { plan, admit, isCalledOff = () => false } = order;
-    const followed: Followed = { outcome: null, isOver: false, isAbandoned: false };
-    this.#latest.set(streamOf(plan.command), followed);
+    const earlier = this.#latest.get(streamOf(plan.command));
+    // The steps of a detour rely on each other, also while the stream looks as if nothing were going on.
+    if (earlier?.isDetour && !earlier.isOver && plan.command.kind !== 'streamCancelMove')
+      return Promise.resolve({ kind: 'aborted', reason: 'changing' });
+    const followed: Followed = {
+      isDetour: plan.detour !== undefined,
+      outcome: null,
+      isOver: false,
+      isAbandoned: false,
+    };
+    if (plan.command.kind !== 'streamCancelMove') this.#latest.set(streamOf(plan.command), followed);
     const isAbandoned = () => this.#isStopped || followed.isAbandoned;
     return new Promise((resolve, reject) => {
       const tell = (outcome: Outcome) => {
@@ -55,7 +67,11 @@ export class PeerChanges {
       const work = plan.detour
         ? takeDetour(deps, plan, admit, progress)
         : changeDirectly(deps, plan, deliver, progress);
-      work.finally(() => (followed.isOver = true)).then(tell, reject);
+      const end = (outcome: Outcome) => {
+        followed.isOver = true;
+        tell(outcome);
+      };
+      void work.then(end, reject).finally(() => (followed.isOver = true));
     });
   }
 
@@ -81,7 +97,13 @@ function streamOf(command: Command): StreamKey | null {
   return 'stream' in command ? command.stream : null;
 }
 
-/** Everybody then sees that Conclave is still at work, and a page asks before it is closed. */
+function runStateOf({ isOver, isAbandoned, outcome }: Followed): RunState {
+  if (isAbandoned) return isOver ? 'cancelled' : 'cancelling';
+  if (!isOver) return 'running';
+  return outcome?.kind === 'verified' ? 'done' : 'stopped';
+}
+
+/** Everybody then sees that Conclave is still at work and how it ends, and a page asks before it is closed. */
 function listAsRun({ listRun, audit, clock, tenant }: PipelineDeps, plan: Plan, followed: Followed): void {
   const stream = streamOf(plan.command);
   if (stream === null) return;
@@ -91,9 +113,15 @@ function listAsRun({ listRun, audit, clock, tenant }: PipelineDeps, plan: Plan, 
     { task: { kind: 'peerChange', stream }, account, person, byTenant: tenant !== undefined, startedAt: clock.now() },
     {
       status: () => ({
-        state: followed.isOver ? 'done' : followed.isAbandoned ? 'cancelling' : 'running',
-        progress: { done: Number(followed.isOver), of: 1 },
+        state: runStateOf(followed),
+        progress: { done: Number(runStateOf(followed) === 'done'), of: 1 },
       }),
+      get steps() {
+        const { isOver, outcome } = followed;
+        return [
+          { command: plan.command, state: isOver && outcome ? stepStateOf(outcome) : { kind: 'running' as const } },
+        ];
+      },
       cancel: () => (followed.isAbandoned = true),
     },
   );

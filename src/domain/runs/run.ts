@@ -46,8 +46,13 @@ export type RunTask =
   | { readonly kind: 'streamingMove'; readonly choices: MoveChoices }
   /** One change of a stream's peers that has outlasted its action. */
   | { readonly kind: 'peerChange'; readonly stream: StreamKey }
-  /** A job ends with its page, which holds its file or its messages. */
-  | { readonly kind: Exclude<JobRequest['kind'], 'keys'>; readonly stream: StreamKey };
+  | JobTask;
+
+/** A job ends with its page, which holds its file or its messages. */
+interface JobTask {
+  readonly kind: Exclude<JobRequest['kind'], 'keys'>;
+  readonly stream: StreamKey;
+}
 
 export type RunControl = 'pause' | 'cancel';
 
@@ -100,6 +105,10 @@ const bulkKinds: readonly RunTask['kind'][] = [
 
 export function isBulk(task: RunTask): task is BulkAction {
   return bulkKinds.includes(task.kind);
+}
+
+export function isJob(task: RunTask): task is JobTask {
+  return 'stream' in task && task.kind !== 'peerChange';
 }
 
 export function isStepDone({ kind }: SequenceStepState): boolean {

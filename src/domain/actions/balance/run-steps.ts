@@ -119,7 +119,7 @@ async function runStep(step: AnyStep, port: SequencePort): Promise<SequenceStepS
   if (removesUnconfirmed('basis' in step ? step : {}, planned.value))
     return stopped({ kind: 'refused', reason: 'removesMessages' });
   const ran = await port.run(planned.value);
-  return ran.ok ? stateOf(ran.value) : stopped({ kind: 'notSent', error: ran.error });
+  return ran.ok ? stepStateOf(ran.value) : stopped({ kind: 'notSent', error: ran.error });
 }
 
 async function planWithRetry(command: Command, port: SequencePort): Promise<Result<Plan, OpError>> {
@@ -132,7 +132,7 @@ async function planWithRetry(command: Command, port: SequencePort): Promise<Resu
   }
 }
 
-function stateOf(outcome: Outcome): SequenceStepState {
+export function stepStateOf(outcome: Outcome): SequenceStepState {
   switch (outcome.kind) {
     case 'verified':
       return { kind: 'verified', leader: outcome.result.kind === 'leads' ? outcome.result.leader : null };

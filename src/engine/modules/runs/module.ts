@@ -4,6 +4,7 @@ import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import {
   isBulk,
+  isJob,
   isSameTask,
   phaseOfRun,
   type Run,
@@ -103,7 +104,7 @@ export class RunsModule implements EngineModule {
     for (const [id, entry] of this.#entries) {
       entry.overSince = phaseOfRun(rowOf(id, entry)) === 'over' ? (entry.overSince ?? now) : undefined;
       // A job's outcome is its page's, and may hold a whole file.
-      const keptFor = 'stream' in entry.head.task ? 0 : listedFor;
+      const keptFor = isJob(entry.head.task) ? 0 : listedFor;
       if (entry.overSince !== undefined && now - entry.overSince >= keptFor) this.#entries.delete(id);
     }
   }

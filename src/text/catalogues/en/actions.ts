@@ -160,7 +160,7 @@ export default {
     elsewhere: 'The replica moved, but to a server without the requested tag.',
     stillConnected: 'The client was notified but is still connected. Not all clients reconnect when asked.',
     calledOff: 'Cancelled while in progress.',
-    running: 'Still in progress: replicating the data takes time. This page shows the progress.',
+    running: 'Still in progress: replicating the data takes time. This page shows the progress, and Runs the outcome.',
     otherChange: 'The replica count is as requested, but another setting changed too. Check the settings.',
     dataMissing:
       'Data is missing after the change: a replica lacks messages that the stream had, or a consumer has lost its position. Change nothing more, and open the incident on the overview.',
