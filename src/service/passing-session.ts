@@ -85,6 +85,6 @@ function slowLook({ key, bytesPerMinute }: ApiEcho): string {
   return (
     `The stream ${streamPlace(key).name} stores every API response. To add at most ${formatBytes(bytesPerMinute)} a minute ` +
     'to it, Conclave may take minutes to read the consumers. Narrow its subjects, use a system user or --monitor, or ' +
-    'raise pollBudget.storedKibPerMinute in the file of --config.'
+    'raise --timeout, or pollBudget.storedKibPerMinute in the file of --config.'
   );
 }
