@@ -52,7 +52,7 @@ export async function showStored(page: Page, world: World, host: Host, witness: 
   const summaries: string[] = [];
   const embedded = await embed(page, host, {
     src: service.url,
-    scopes: ['read', 'messages', 'publish'],
+    scopes: ['read', 'messages', 'publish', 'stream-delete'],
     height: 1600,
     getToken: () => service.issue({ account: 'APP', expiresIn: 3600 }),
     confirmAction: ({ summary }) => summaries.push(summary) < 0,

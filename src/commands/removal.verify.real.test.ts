@@ -107,7 +107,7 @@ describeLines(
     const stored = await countOf(id);
     before.set(id, stored);
     const plan = await permitted(page, commandOf(id, given));
-    expect(plan.removes).toEqual(removes === null ? undefined : { atLeast: removes[0], atMost: removes[1] });
+    expect(plan.removes ? [plan.removes.atLeast, plan.removes.atMost] : null).toEqual(removes);
     expect(await page.call('runCommand', plan)).toMatchObject({ value: { kind: 'verified' } });
     await waitFor(async () => stored - (await countOf(id)) >= (removes?.[0] ?? 0), { what: 'the removal' });
   });

@@ -104,7 +104,6 @@ const retention: readonly RemovalCase[] = [
 ];
 
 const ofInterest: readonly RemovalCase[] = [
-  { name: 'a mirror', consumers: [{}], change: 'mirror', removes: null },
   { name: 'deleting the last consumer', consumers: [{ fetched: 10 }], change: 'consumerDelete', removes: [20, 20] },
   { name: 'deleting the slowest', consumers: [{}, { fetched: 12 }], change: 'consumerDelete', removes: [12, 12] },
   { name: 'deleting the fastest', consumers: [{ fetched: 12 }, {}], change: 'consumerDelete', removes: null },

@@ -3,6 +3,7 @@ import { add } from '../../base/count';
 import { deepEqual } from '../../base/equality';
 import { consumerPlace, streamKey, streamName, streamPlace, type StreamKey } from '../../base/ids';
 import type { Removal } from '../../base/removal';
+import { lowestVersion } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import { removalByPurge, removalOf, uncounted, type ContentChange } from '../../config/removal/removal';
 import { readRequestedConfig } from '../../config/schema/compare-config';
@@ -79,11 +80,12 @@ function newUpstreams(model: ClusterModel, command: Command, preflight: Prefligh
   if (preflight.kind !== 'streamAgainst' || preflight.comparison.body === null || place === null) return [];
   const present = localSources(preflight.edit?.before);
   const requested = localSources(readRequestedConfig(preflight.comparison.body, readStreamConfig).reading?.config);
+  const version = lowestVersion(model.servers.values());
   const added = requested.filter((source) => !present.some((one) => deepEqual(one, source)));
   return [...new Map(added.map((source) => [source.name, source])).values()].flatMap(
     (source): StreamContentChange[] => {
       const stream = streamKey(place.domain, place.account, streamName(source.name));
-      const change = { kind: 'sourcing', retention: retentionOf(model, stream), source } as const;
+      const change = { kind: 'sourcing', retention: retentionOf(model, stream), source, version } as const;
       return model.streams.has(stream) ? [{ stream, change }] : [];
     },
   );

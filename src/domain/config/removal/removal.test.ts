@@ -136,7 +136,8 @@ describe('a change to a consumer', () => {
     ({ kind: 'consumerUpdate', retention, consumer: one, after: { ...one.config, ...after } }) as const;
   const creation = (config: Partial<ConsumerConfig>) =>
     ({ kind: 'consumerCreate', retention: 'interest', config: consumer('N', 0, config).config }) as const;
-  const sourcing = (retention: string) => ({ kind: 'sourcing', retention, source: source({ name: 'S' }) }) as const;
+  const sourcing = (retention: string, version = '2.14.10') =>
+    ({ kind: 'sourcing', retention, source: source({ name: 'S' }), version: parseVersion(version) }) as const;
   const onSubject = (subject: string, pending: number) => consumer(subject, 0, { filterSubject: subject }, { pending });
   const apart = [onSubject('a', 20), onSubject('b', 30), onSubject('c', 50)] as const;
   const bySubject = new Map(Object.entries({ a: 20, b: 30, c: 50 }));
@@ -174,6 +175,7 @@ describe('a change to a consumer', () => {
     ['a first consumer of everything', creation({}), listed(), null],
     ['a mirror of a work queue', sourcing('workqueue'), {}, [0, 100]],
     ['a mirror of an interest stream with consumers', sourcing('interest'), {}, null],
+    ['the same on 2.12', sourcing('interest', '2.12.15'), {}, [0, 100]],
     ['a retention that the stream itself reports', deletion(own, null), { retention: 'limits' }, null],
     ['a further consumer', creation({ deliverPolicy: 'new' }), {}, null],
   ])('%s', (_, change, known, expected) => {

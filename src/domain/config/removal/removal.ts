@@ -4,8 +4,7 @@ import type { Removal } from '../../base/removal';
 import type { ConsumerConfig } from '../consumer/fields';
 import type { StreamEdit } from '../stream/diff';
 import type { StreamField } from '../stream/fields';
-import type { StreamSourceConfig } from '../stream/source-fields';
-import { byCreation, byDeletion, byReset, bySourcing, consumerCauses } from './consumers';
+import { byCreation, byDeletion, byReset, bySourcing, consumerCauses, type Sourcing } from './consumers';
 import { withoutInterest } from './interest';
 import { limitCauses, type Cause } from './limits';
 import {
@@ -27,8 +26,7 @@ export type ContentChange =
   | ({ readonly retention: string | null } & ConsumerChange);
 
 type ConsumerChange =
-  /** Another stream starts to mirror or source this one. */
-  | { readonly kind: 'sourcing'; readonly source: StreamSourceConfig }
+  | ({ readonly kind: 'sourcing' } & Sourcing)
   | { readonly kind: 'consumerCreate'; readonly config: ConsumerConfig }
   | { readonly kind: 'consumerUpdate'; readonly consumer: ConsumerState; readonly after: ConsumerConfig }
   | { readonly kind: 'consumerDelete'; readonly consumer: ConsumerState | null }
@@ -79,7 +77,7 @@ function counterOf(change: ContentChange, reported?: string): ((stored: StoredMe
   const isQueue = retention === 'workqueue';
   switch (change.kind) {
     case 'sourcing':
-      return (stored) => bySourcing(stored, change.source, isQueue);
+      return (stored) => bySourcing(stored, change, isQueue);
     case 'consumerCreate':
       return isQueue ? null : (stored) => byCreation(stored, change.config);
     case 'consumerDelete':

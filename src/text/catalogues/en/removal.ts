@@ -17,7 +17,7 @@ export default {
       'The stream does not keep acknowledged messages. The reset acknowledges all those before the new position, including any that reached the maximum number of deliveries.',
   },
   upstreams:
-    'Messages are deleted from {{streams}} once this stream has copied them, because acknowledged messages are not kept there.',
+    'Copying a message acknowledges it, so the servers can delete it from {{streams}}, where acknowledged messages are not kept.',
   needsRight: 'This change deletes messages, so it needs the right to purge.',
   positions_one:
     'Consumer {{consumers}} can lose its position, because its only replicas are on servers that may leave. It can then skip messages or deliver them again.',
