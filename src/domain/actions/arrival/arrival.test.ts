@@ -73,6 +73,11 @@ describe('a stream with Limits retention', () => {
     ]);
   });
 
+  it('is whole if its new replica reports a later time for a last message that is not stored', () => {
+    const gapped = holding(1, 100, 99);
+    expect(judge({ replicas: { n1: gapped } }, movedTo({ ...gapped, lastTime: written(600) }))).toBe('whole');
+  });
+
   it('is rewound if it has started again, also once new messages have overtaken the old ones', () => {
     const again = (last: number) => movedTo({ ...holding(1, last), firstTime: written(500), lastTime: written(600) });
     expect([judge(before, again(20)), judge(before, again(300))]).toEqual(Array(2).fill('rewound: 100 on n2'));

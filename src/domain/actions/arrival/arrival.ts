@@ -88,7 +88,9 @@ function missingFromStream(
   consumers: readonly ConsumerPair[],
 ): Pick<Shortfall, 'kind' | 'messages'> | null {
   const old = baseline.stream.state;
-  const damage = contentDamage(old, stream, at);
+  // If the last message was never stored or has been deleted, a new replica reports when it skipped that sequence.
+  const state = stream.state.lastSeq === old.lastSeq ? { ...stream.state, lastTime: old.lastTime } : stream.state;
+  const damage = contentDamage(old, { ...stream, state }, at);
   if (damage?.kind === 'rewound') return damage;
   if (isLimitRemoving(old, stream, at) || isDeletionUsual(baseline.stream, stream)) return null;
   if (damage !== null) return damage;
