@@ -59,8 +59,9 @@ test(`plans name what they remove on nats-server ${line}`, { timeout: 1_800_000 
   const [small, large] = [dealt.small.flatMap(chosen), dealt.large.flatMap(chosen)];
   await Promise.all([playAll(small).then(() => playAll(large)), playAll(large), playAll(large)]);
 
-  for (const one of cases) prove(line, one.case.wish.kind, resultOf(one));
   const wrong = trials.filter(({ verdict }) => verdict.breaches.length > 0);
+  const isWrong = (one: Evidence) => wrong.some(({ evidence }) => evidence.plan === one.plan);
+  for (const one of cases) prove(line, one.case.wish.kind, `${isWrong(one) ? 'wrong: ' : ''}${resultOf(one)}`);
   const report = [
     title,
     tableOf(cases),

@@ -135,6 +135,15 @@ describe('bounds', () => {
     expect(reset(2, {})).toEqual(['tooMany']);
   });
 
+  it("counts what a work queue's consumer has passed when its filter is widened, and nothing ahead of it", () => {
+    const wish: Wish = { kind: 'consumerUpdate', setting: 'filterSubject', change: { filter_subject: 'S.a' } };
+    const readers = [{ name: 'C', topic: 'b', ackPolicy: 'explicit', fates: [], settings: {} }] as const;
+    const widened = (story: Story) => broken(wish, { scene: { retention: 'workqueue', readers }, ...story }, []);
+    expect(widened({ left: range(3, 10), plan: removes(0, 2) })).toEqual([]);
+    expect(widened({ left: range(3, 10) })).toEqual(['tooMany']);
+    expect(widened({ left: range(4, 10), plan: removes(0, 9) })).toEqual(['verifiedAfterLoss']);
+  });
+
   it('lets the servers remove an exhausted message by themselves, but no outstanding one', () => {
     expect(broken(move, { scene: interest, left: range(2, 10) })).toEqual([]);
     expect(broken(move, { scene: interest, left: range(3, 10) })).toEqual(['verifiedAfterLoss']);

@@ -71,6 +71,9 @@ export function stateOf(
   const change = wish?.kind === 'consumerUpdate' ? wish.change : {};
   const config = readerSettings(scene.name, reader);
   const subject = `${scene.name}.${topic}`;
+  // A consumer with a wider filter counts as having passed the messages behind its position.
+  const isWidenedTo = !takes(config, subject) && takes({ ...config, ...change }, subject);
+  if (isWidenedTo && (seq ?? 0) <= furthestDelivery(evidence, reader)) return 'done';
   if (!takes(config, subject) || !takes({ ...config, ...change }, subject)) return 'unwanted';
   if (wish?.kind === 'consumerDelete' || expires(change)) return 'unwanted';
   if (wish?.kind === 'consumerReset' && plan.effect.kind === 'consumerResets' && (seq ?? 0) < Number(plan.effect.to))
@@ -80,6 +83,11 @@ export function stateOf(
   // The servers remove an exhausted message at one of their own checks. Until then, a change can still be the cause.
   if (delivery.fate === 'exhausted') return moment === 'plan' && scene.retention !== 'limits' ? 'needed' : 'done';
   return delivery.fate === 'outstanding' && change['max_deliver'] !== 1 ? 'needed' : 'done';
+}
+
+function furthestDelivery({ before, after }: Evidence, { name }: SceneConsumer): number {
+  const positions = [...before.replicas, ...after.replicas].flatMap(({ consumers }) => consumers);
+  return Math.max(0, ...positions.filter((one) => one.name === name).map(({ delivered }) => delivered));
 }
 
 /** The servers delete a consumer with this setting before the round ends. */
