@@ -12,7 +12,6 @@ import { memoryLocks } from '../testing/engine/locks';
 import { operate } from '../testing/engine/operate';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { startWriters } from '../testing/engine/traffic';
-import { prove } from '../testing/proofs';
 import { createCommands } from './create-commands';
 
 /** Number of streams; `npm run check:evacuation` uses more. */
@@ -181,7 +180,6 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
       const lost = await writers.lost();
       console.log(`${line}: ${String(writers.acknowledged())} acknowledged, ${String(lost.length)} lost`);
       expect(lost).toEqual([]);
-      prove(line, 'streamMove', `a server emptied of ${String(size)} streams under traffic, nothing lost`);
     } finally {
       await writers.close();
     }
@@ -225,7 +223,6 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
     // At most two moves were started, and they may have been too far along to cancel.
     const changed = streams.filter(({ name }) => after.get(name)?.join() !== before.get(name)?.join());
     expect(changed.length).toBeLessThanOrEqual(2);
-    prove(line, 'streamCancelMove', 'moves under way taken back');
   }, 200_000);
 
   it('moves everything at once only if every stream has a target', async () => {
@@ -245,7 +242,6 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
       return permit.kind === 'refused' && permit.reason === reason;
     };
     await waitFor(isRefused, { what: `a refusal: ${reason}` });
-    prove(line, 'serverEvacuate', `refused (${reason})`);
     await api('STREAM.DELETE.WIDE');
     // While partly deleted, it looks like a stream that can be moved.
     const allFit = ({ rows }: Evacuation) =>
@@ -261,6 +257,5 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
     await ended('ended', 120_000);
     await until(server, ({ verdict }) => verdict.kind === 'safe', 'that it is safe to stop');
     await expectEmpty(server);
-    prove(line, 'serverEvacuate', 'verified (server emptied)');
   }, 200_000);
 });

@@ -14,7 +14,6 @@ import type { Finding } from '../domain/cluster/diagnosis/finding';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
 import { leaderlessLonger } from '../testing/leaderless';
-import { prove, summarizeOutcome } from '../testing/proofs';
 import { createCommands } from './create-commands';
 
 const hub = domainName('');
@@ -78,14 +77,12 @@ describeLines('2.14')('two of three %s servers permanently lost', (line) => {
       return reasonOf(plan) === reason ? plan : null;
     };
     const plan = await waitFor(isSo, { what: `${command.kind}: ${reason}` });
-    if (reason !== 'allowed') prove(line, command.kind, `refused (${reason})`);
     return plan;
   }
 
   async function run(page: TestPage, plan: Plan): Promise<Outcome> {
     const outcome = await page.call('runCommand', plan);
     if (!outcome.ok) throw new Error(outcome.error.code);
-    prove(line, plan.command.kind, summarizeOutcome(outcome.value));
     return outcome.value;
   }
 

@@ -20,7 +20,6 @@ import { serverMs } from '../../domain/base/time';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
 import { operate } from '../../testing/engine/operate';
 import { retryingPublishOptions } from '../../testing/new-stream';
-import { prove, summarizeOutcome } from '../../testing/proofs';
 import { createCommands } from '../create-commands';
 
 const [account, domain] = [accountId('APP'), domainName('')];
@@ -127,7 +126,6 @@ describeLines('2.12')('stream backup and restore on nats-server %s', (line) => {
   async function restore(client: ClientPage, files: readonly ChosenFile[], command: Command): Promise<RestoreReport> {
     const { report } = (await followRestore(client, files, command, ended)).news;
     if (report.kind !== 'restore') throw new Error('no restore');
-    if (report.outcome !== null) prove(line, 'streamRestore', summarizeOutcome(report.outcome));
     return report;
   }
 
