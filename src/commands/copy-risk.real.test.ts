@@ -10,11 +10,7 @@ import { leaderOf, operate } from '../testing/engine/operate';
 import { startWriters } from '../testing/engine/traffic';
 import { createCommands } from './create-commands';
 
-describeLines(
-  '2.14',
-  '2.12',
-  '2.11',
-)('copying streams between four %s servers', (line) => {
+describeLines('2.14', '2.11')('copying streams between four %s servers', (line) => {
   const hasInterestFault = isAtLeast(line, 2, 15);
   let cluster: Cluster;
   const operated = operate(
@@ -70,30 +66,24 @@ describeLines(
     await expectWhole('THREE', 3);
   }, 120_000);
 
-  if (isAtLeast(line, 2, 12))
+  if (hasInterestFault)
     it('an R1 interest stream moves and scales under traffic by way of temporary settings, and loses nothing', async () => {
       const { page, move, edit } = await withBacklog('ONE', 'interest', 1);
       const configOf = async () => ((await ask('$JS.API.STREAM.INFO.ONE')) as { config: object }).config;
       const before = await configOf();
       const { from } = move();
-      expect((await permitted(page, move())).detour).toBe(hasInterestFault ? 'limitsRetention' : 'secondReplica');
+      expect((await permitted(page, move())).detour).toBe(true);
 
       const writers = await startWriters(cluster, ['ONE'], 50);
       onTestFinished(() => writers.close());
-      // A second replica waits for a snapshot of the meta group, and outlasts the action.
-      const outcome = await run(page, move());
-      expect('reason' in outcome ? outcome.reason : outcome.kind).toMatch(
-        hasInterestFault ? 'verified' : /^(verified|running)$/,
-      );
-      await expect.poll(configOf, { timeout: 120_000, interval: 500 }).toEqual(before);
-      await expect
-        .poll(() => copies('ONE'), { timeout: 30_000 })
-        .toMatchObject([{ server: expect.not.stringMatching(from) as string }]);
+      const members = [expect.not.stringMatching(from) as string];
+      expect(await run(page, move())).toMatchObject({ kind: 'verified', result: { members } });
+      expect(await configOf()).toEqual(before);
       expect(await run(page, edit({ num_replicas: 3 }))).toMatchObject({ kind: 'verified' });
       expect(await configOf()).toEqual({ ...before, num_replicas: 3 });
       expect(await writers.lost()).toEqual([]);
       await expectWhole('ONE', 3);
-    }, 240_000);
+    }, 180_000);
   else
     it('the plan that moves an R1 stream names the risk of a crash, and a run does not take it', async () => {
       const { page, stream, move } = await withBacklog('ONE', 'limits', 1);

@@ -12,7 +12,6 @@ import {
 } from '../domain/actions/evacuation/evacuation';
 import { alarmIn, nextStep } from '../domain/actions/evacuation/next-step';
 import { evacuation, isMovingOff } from '../domain/actions/evacuation/plan';
-import { isCopyRisk } from '../domain/actions/preconditions/copy-risk';
 import { streamPlace, type AccountId, type StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import { invariant } from '../lib/invariant';
@@ -307,8 +306,6 @@ export class EvacuationDriver {
 
   #fail(stream: StreamKey, outcome: Outcome): void {
     this.#change({ failed: [...this.#known.failed, { stream, outcome }] });
-    // A stream that turns out to have no safe way is left out, like one that was known to have none.
-    if (outcome.kind === 'aborted' && isCopyRisk(outcome.reason)) return;
     this.#become({ kind: 'stopped', alarm: { kind: 'moveFailed', stream } });
   }
 

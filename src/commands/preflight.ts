@@ -31,21 +31,19 @@ export async function runPreflight(deps: PipelineDeps, preflight: Preflight): Pr
       return isGone ? { kind: 'streamGone' } : noPreflightResult;
     }
     case 'serverConfig': {
-      const reply = varzReply.read(await requestOfServer(deps, preflight.server, 'VARZ', ''));
+      const reply = varzReply.read(await system(deps, preflight.server, 'VARZ', ''));
       return reply.ok
         ? { kind: 'serverConfig', loadedAt: reply.value.configLoaded, digest: reply.value.configDigest }
         : noPreflightResult;
     }
     case 'client': {
-      const reply = connzReply.read(
-        await requestOfServer(deps, preflight.server, 'CONNZ', connzBody({ cid: preflight.cid })),
-      );
+      const reply = connzReply.read(await system(deps, preflight.server, 'CONNZ', connzBody({ cid: preflight.cid })));
       if (!reply.ok) return noPreflightResult;
       const client = reply.value.connections.find(({ cid }) => cid === preflight.cid) ?? null;
       return { kind: 'client', client, own: deps.senders.isOwn(preflight.server, preflight.cid) };
     }
     case 'leaderless':
-      return leaderlessPreflight(deps, preflight, (server, body) => requestOfServer(deps, server, 'RAFTZ', body));
+      return leaderlessPreflight(deps, preflight, (server, body) => system(deps, server, 'RAFTZ', body));
     case 'streamAgainst':
     case 'consumerAgainst':
     case 'consumer':
@@ -62,17 +60,12 @@ export async function serverTime(deps: PipelineDeps): Promise<ServerMs | null> {
     return own.ok ? (own.value.user.server?.time ?? null) : null;
   }
   const id = deps.transport.server?.id;
-  const reply = id === undefined ? null : varzReply.read(await requestOfServer(deps, serverId(id), 'VARZ', ''));
+  const reply = id === undefined ? null : varzReply.read(await system(deps, serverId(id), 'VARZ', ''));
   return reply?.ok === true ? reply.value.server.time : null;
 }
 
 /** Returns an empty payload, which fails to decode, if there is no response. */
-export async function requestOfServer(
-  { senders }: PipelineDeps,
-  server: ServerId,
-  what: string,
-  body: string,
-): Promise<Uint8Array> {
+async function system({ senders }: PipelineDeps, server: ServerId, what: string, body: string): Promise<Uint8Array> {
   if (!isToken(server)) return new Uint8Array();
   const answer = await senders.ask(null, { subject: ['$SYS', 'REQ', 'SERVER', server, what], body }, preflightDeadline);
   return answer.ok ? answer.value.payload : new Uint8Array();

@@ -1,6 +1,4 @@
 import type { CopyRisk, StreamAtRisk } from '../domain/actions/preconditions/copy-risk';
-import type { Detour } from '../domain/actions/commands/detour';
-import type { StreamOnDetour } from '../domain/actions/preconditions/detour';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import { nameList } from '../text/name-list';
 import { Notice } from '../ui/notice';
@@ -20,31 +18,30 @@ export function CopyRiskNotice({ risk }: { readonly risk: CopyRisk }) {
 }
 
 /** Says which temporary settings make a change of one stream safe. */
-export function DetourNotice({ detour }: { readonly detour: Detour }) {
+export function DetourNotice() {
   const { t } = useTranslation();
   return (
     <Notice tone="unknown" title={t('moves:detour.title')}>
-      <p>{t(`moves:detour.${detour}`)}</p>
+      <p>{t('moves:detour.how')}</p>
       <p>{t('moves:detour.interrupted')}</p>
     </Notice>
   );
 }
 
-/** Names the streams to which a run gives temporary settings, with a notice for each kind. */
-export function StreamsOnDetour({ streams }: { readonly streams: readonly StreamOnDetour[] }) {
+/** Names the streams to which a run gives temporary settings. */
+export function StreamsOnDetour({ streams }: { readonly streams: readonly StreamModel[] }) {
   const { t } = useTranslation();
-  return [...new Set(streams.map(({ detour }) => detour))].map((detour) => {
-    const names = [...new Set(streams.filter((one) => one.detour === detour).map(nameOf))];
-    return (
-      <Notice key={detour} tone="unknown" title={t('moves:detour.streams', { count: names.length })}>
-        <p className="text-text wrap-anywhere">{nameList(t, names, maxNamesShown)}</p>
-        <p>{t(`moves:detour.${detour}`)}</p>
+  return (
+    streams.length > 0 && (
+      <Notice tone="unknown" title={t('moves:detour.streams', { count: streams.length })}>
+        <p className="text-text wrap-anywhere">{nameList(t, streams.map(nameOf), maxNamesShown)}</p>
+        <p>{t('moves:detour.how')}</p>
       </Notice>
-    );
-  });
+    )
+  );
 }
 
-function nameOf({ stream }: { readonly stream: StreamModel }): string {
+function nameOf(stream: StreamModel): string {
   return `${stream.accountName}/${stream.name}`;
 }
 
@@ -52,7 +49,7 @@ function nameOf({ stream }: { readonly stream: StreamModel }): string {
 export function StreamsAtRisk({ streams }: { readonly streams: readonly StreamAtRisk[] }) {
   const { t } = useTranslation();
   return [...new Set(streams.map(({ risk }) => risk))].map((risk) => {
-    const names = streams.filter((one) => one.risk === risk).map(nameOf);
+    const names = streams.filter((one) => one.risk === risk).map(({ stream }) => nameOf(stream));
     return (
       <Notice key={risk} tone="warn" title={t('moves:risk.leftOut', { count: names.length })}>
         <p className="text-text wrap-anywhere">{nameList(t, names, maxNamesShown)}</p>

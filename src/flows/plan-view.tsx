@@ -49,7 +49,7 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
       {plan.risk !== undefined && 'stream' in plan.command && (
         <BackupFirst stream={plan.command.stream} risk={plan.risk} />
       )}
-      {plan.detour !== undefined && <DetourNotice detour={plan.detour} />}
+      {plan.detour && <DetourNotice />}
       <ConsequenceTable
         consequences={describeEffect(t, plan, nameOf)}
         lost={effect.kind === 'serverGoes' ? effect.lost : []}

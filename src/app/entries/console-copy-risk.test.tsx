@@ -25,7 +25,7 @@ const says = (text: string) => until(() => expect(dialog().textContent).toContai
 const press = async (text: string) => fireEvent.click(await until(() => screen.getByText(text)));
 
 describe('a single move', () => {
-  it('of an R1 stream before 2.12 names the risk, offers a backup and must be confirmed by name', async () => {
+  it('of an R1 stream before 2.15 names the risk, offers a backup and must be confirmed by name', async () => {
     await openConsole(code, clusterOf('2.11.17', 'limits'), 'streams/APP/A?action=move');
     await says('can lose all its messages if its server crashes during the move');
     await says('nats backup stream A');
@@ -72,16 +72,24 @@ describe('the editor, which also exports the change for other tools', () => {
   const exported = () => screen.getByTestId('wizard-export').textContent;
 
   it.each([
-    ['2.15.3', withLimits, true],
-    ['2.11.17', 'crashes before the new replicas are in sync', true],
-    ['2.14.10', 'Apply to A', false],
-  ])('on %s warns there if scaling an interest stream to R3 can lose messages', async (version, planned, warns) => {
+    ['2.15.3', withLimits],
+    ['2.11.17', 'crashes before the new replicas are in sync'],
+    ['2.14.10', 'crashes before the new replicas are in sync'],
+  ])('on %s warns there that scaling an interest stream to R3 can lose messages', async (version, planned) => {
     await openConsole(code, clusterOf(version, 'interest', ['n1'], { duplicate_window: 120e9 }), 'streams/APP/A/edit');
     fireEvent.change(await until(() => screen.getByLabelText(/^Replicas/)), { target: { value: '3' } });
     await press('Next: Review');
     await until(() => expect(document.body.textContent).toContain(planned));
     expect(exported()).toContain('nats stream edit');
-    expect(exported().includes(warning)).toBe(warns);
+    expect(exported()).toContain(warning);
+  });
+
+  it('does not warn about a safe change', async () => {
+    await openConsole(code, clusterOf('2.15.3', 'limits'), 'streams/APP/A/edit');
+    fireEvent.change(await until(() => screen.getByLabelText(/^Replicas/)), { target: { value: '3' } });
+    await press('Next: Review');
+    await until(() => expect(exported()).toContain('nats stream edit'));
+    expect(exported()).not.toContain(warning);
   });
 });
 
@@ -121,9 +129,9 @@ describe.each([
 });
 
 it('spreading names the streams that get temporary settings', async () => {
-  await openConsole(code, clusterOf('2.14.10', 'limits'), 'servers');
+  await openConsole(code, clusterOf('2.15.3', 'interest'), 'servers');
   await press('Spread replicas…');
-  for (const text of ['2 streams get temporary settings', 'adds a second replica']) await says(text);
+  for (const text of ['2 streams get temporary settings', withLimits]) await says(text);
 });
 
 it('the page of a stream with temporary settings offers to set them back', async () => {

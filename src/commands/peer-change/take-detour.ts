@@ -1,23 +1,18 @@
 /*
- * Changes a stream's peers by way of temporary settings. Each step is an action like any other: planned from fresh data,
+ * Changes an interest stream's peers with Limits retention. Each step is an action like any other: planned from fresh data,
  * audited, sent once and verified. Whatever becomes of the steps in between, the real settings are set back as soon as
  * that is safe. They are noted in the stream's metadata, so a finding says what is left if this process ends first.
  */
 import type { Command, ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
 import { asStepOfRun } from '../../domain/actions/preconditions/copy-risk';
-import type { Detour } from '../../domain/actions/commands/detour';
-import { peersOf } from '../../domain/actions/preconditions/group';
 import { changesPeers, verifyDeadlineOf } from '../../domain/actions/rules/actions';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import type { StreamConfig } from '../../domain/config/stream/fields';
-import { withLimitsRetention, withMoreReplicas, withRealSettings } from '../../domain/config/stream/temporary';
-import { accountLimits } from '../account/account';
+import type { StreamKey } from '../../domain/base/ids';
+import { withLimitsRetention, withRealSettings } from '../../domain/config/stream/temporary';
 import { runAudited } from '../audited';
 import type { PipelineDeps } from '../deps';
 import { planUnattended, recheck, runCommand, send } from '../run';
 import { changeDirectly, withData } from './change-directly';
 import { followCopies } from './follow-copies';
-import { awaitMetaSnapshot } from './meta-snapshot';
 import { stillRunning, type Progress } from './progress';
 import { prepareBaselines } from './reading';
 import { awaitSettled } from './settled';
@@ -48,10 +43,7 @@ export async function takeDetour(
   const { command, detour } = plan;
   if (detour === undefined || !('stream' in command)) return { kind: 'aborted', reason: 'planChanged' };
   const [journey, baselines, begun] = [{ deps, stream: command.stream, progress }, takeBaselines(plan), clock.now()];
-  // The plan has ruled out a consumer that would not follow the stream, but only among those that were read.
-  const isAllRead = baselines.every(({ stream, consumers }) => consumers.length >= stream.state.consumers);
-  if (detour === 'secondReplica' && !isAllRead) return { kind: 'aborted', reason: 'consumerUnread' };
-  const opening = await editOf(deps, command.stream, await temporarySettingsFor(journey, detour));
+  const opening = await editOf(deps, command.stream, withLimitsRetention);
   if (opening === null) return notSent;
   const refused = admit(plan);
   if (refused !== null) return refused;
@@ -59,36 +51,23 @@ export async function takeDetour(
   try {
     const opened = await step(journey, opening);
     if (opened.kind === 'aborted' || opened.kind === 'failed') return opened;
-    const changed = opened.kind === 'verified' ? await changeMeanwhile(journey, plan) : opened;
-    // A stream whose replicas lack data keeps them all, so that a person can choose the right one.
+    const changed = opened.kind === 'verified' ? await changeMeanwhile(journey, command) : opened;
+    // A stream whose replicas lack data is left as it is, so that Interest retention removes nothing more.
     if (changed.kind === 'notVerified' && changed.reason === 'dataMissing') return changed;
     if (!(await setBack(journey))) return { kind: 'notVerified', reason: 'settingsLeft' };
     const data = await followCopies(deps, baselines, progress);
-    return withData(changed.kind === 'verified' ? endOf(journey, plan, changed, clock.now() - begun) : changed, data);
+    return withData(changed.kind === 'verified' ? { ...changed, tookMs: clock.now() - begun } : changed, data);
   } finally {
     stopTimer();
   }
 }
 
-/** An account whose limits are tiered by replica count often has tiers for R1 and R3 only. */
-async function temporarySettingsFor({ deps, stream }: Journey, detour: Detour) {
-  if (detour === 'limitsRetention') return withLimitsRetention;
-  const limits = await accountLimits(deps, streamPlace(stream));
-  const lacksTier = limits.ok && limits.value.kind === 'tiered' && !limits.value.tiers.has(2);
-  return (config: StreamConfig) => withMoreReplicas(config, lacksTier ? 3 : 2);
-}
-
 /** The change that the temporary settings make safe. */
-async function changeMeanwhile(journey: Journey, { command, detour }: Plan): Promise<Outcome> {
+async function changeMeanwhile(journey: Journey, command: Command): Promise<Outcome> {
   const { deps, stream, progress } = journey;
   if (!(await awaitSettled(deps, stream, progress))) return { kind: 'notVerified', reason: 'timeout' };
   if (progress.isCalledOff()) return { kind: 'notVerified', reason: 'calledOff' };
-  if (detour === 'limitsRetention')
-    return step(journey, command.kind === 'streamUpdate' ? afterChange(command, withLimitsRetention) : command);
-  const preferred = peersNow(journey).find((name) => command.kind === 'streamMove' && name !== command.from);
-  if (preferred === undefined || !(await awaitMetaSnapshot(deps, preferred, progress.isCalledOff)))
-    return { kind: 'notVerified', reason: progress.isCalledOff() ? 'calledOff' : 'notStored' };
-  return step(journey, { kind: 'streamStepDown', stream, preferred });
+  return step(journey, command.kind === 'streamUpdate' ? afterChange(command, withLimitsRetention) : command);
 }
 
 /** Resolves with whether the stream has its real settings again. */
@@ -107,15 +86,6 @@ async function setBack(journey: Journey): Promise<boolean> {
   return false;
 }
 
-/** Scaling down keeps the leader's replica, so a move is done only if the leader was still the new one. */
-function endOf(journey: Journey, plan: Plan, changed: Extract<Outcome, { kind: 'verified' }>, tookMs: number): Outcome {
-  if (plan.command.kind !== 'streamMove') return { ...changed, tookMs };
-  const members = peersNow(journey);
-  return members.includes(plan.command.from)
-    ? { kind: 'notVerified', reason: 'otherLeader' }
-    : { kind: 'verified', result: { kind: 'copies', members }, tookMs };
-}
-
 async function step({ deps, progress }: Journey, command: Command): Promise<Outcome> {
   const plan = asStepOfRun(await planUnattended(deps, command));
   // The check before sending waits out a refusal that an election has caused, and returns any other.
@@ -128,9 +98,4 @@ async function step({ deps, progress }: Journey, command: Command): Promise<Outc
       ? changeDirectly(deps, plan, deliver, progress)
       : runCommand(deps, plan, progress.isCalledOff, deliver);
   });
-}
-
-function peersNow({ deps, stream }: Journey) {
-  const row = deps.model()?.streams.get(stream);
-  return row ? peersOf(row) : [];
 }

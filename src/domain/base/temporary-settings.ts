@@ -6,10 +6,7 @@ import * as v from 'valibot';
  */
 export const realSettingsKey = 'conclave.real-settings';
 
-const realSettings = v.union([
-  v.strictObject({ retention: v.literal('interest'), discard: v.picklist(['old', 'new']) }),
-  v.strictObject({ replicas: v.literal(1) }),
-]);
+const realSettings = v.strictObject({ retention: v.literal('interest'), discard: v.picklist(['old', 'new']) });
 export type RealSettings = v.InferOutput<typeof realSettings>;
 
 /** `null`: the value is missing, or Conclave has not written it. */

@@ -150,9 +150,7 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
         )}
         {isReady && [...consequences, t('bulk:how')].map((sentence) => <p key={sentence}>{sentence}</p>)}
         {isReady && (
-          <StreamsOnDetour
-            streams={allowed.flatMap(({ stream, plan: { detour } }) => (detour ? { stream, detour } : []))}
-          />
+          <StreamsOnDetour streams={allowed.flatMap(({ stream, plan: { detour } }) => (detour ? [stream] : []))} />
         )}
         {isReady && <VerifyFirst plans={allowed.map(({ plan }) => plan)} />}
         {isReady && wanted !== null && (

@@ -59,11 +59,7 @@ const maxPlanAttempts = 20;
 const rateLimitPauses = 4;
 
 /** These are about one group's replicas, and say nothing about the next step. */
-const ownReasons: readonly string[] = [
-  'othersIncomplete',
-  'preferredUnfit',
-  'crashDuringMove',
-] satisfies RefusalReason[];
+const ownReasons: readonly string[] = ['othersIncomplete', 'preferredUnfit'] satisfies RefusalReason[];
 
 /**
  * Runs the steps in order, planning each just before it runs. Passes over a group that is not in sync, and stops at any

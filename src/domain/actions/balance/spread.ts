@@ -6,7 +6,6 @@ import type { EvacuationCluster } from '../evacuation/evacuation';
 import { isFullyReplicated } from '../evacuation/plan';
 import { ReplicaPlacer } from '../evacuation/replica-placer';
 import { CopyRisks, moveOfOne, type StreamAtRisk } from '../preconditions/copy-risk';
-import type { StreamOnDetour } from '../preconditions/detour';
 import { leaderOf, peersOf } from '../preconditions/group';
 
 export interface ReplicaMove {
@@ -32,7 +31,7 @@ export interface SpreadPlan {
   /** Streams that are left out, because moving them could lose messages. */
   readonly atRisk: readonly StreamAtRisk[];
   /** Streams that get temporary settings while they move. */
-  readonly detours: readonly StreamOnDetour[];
+  readonly detours: readonly StreamModel[];
 }
 
 /** Per plan. Further moves are planned afterwards, from fresh data. */
@@ -66,10 +65,9 @@ export function planSpread({
     moves.push(move);
   }
   const isEven = peers.every((server) => draft.surplusOf(server).replicas < 2);
-  const detours = moves.flatMap(({ stream }) => {
-    const detour = risks.detourFor(stream, moveOfOne(stream));
-    return detour === null ? [] : [{ stream, detour }];
-  });
+  const detours = [...new Set(moves.map(({ stream }) => stream))].filter((one) =>
+    risks.takesDetour(one, moveOfOne(one)),
+  );
   return { moves, before, after: draft.loads, isEven, unfit: streams.length - inSync.length, atRisk, detours };
 }
 

@@ -15,7 +15,6 @@ import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConnectionFacts } from '../../replies/servers';
 import type { AssetCommand, AssetEffect } from './asset-commands';
-import type { Detour } from './detour';
 import type { CrashRisk, RefusalReason } from './refusal';
 
 /**
@@ -224,8 +223,8 @@ export interface Plan {
   readonly isByLeader?: true;
   /** The person who confirms the plan accepts this risk. A run does not take it. */
   readonly risk?: CrashRisk;
-  /** The change is made safe by temporary settings. Its request is then one of several, and must not be sent alone. */
-  readonly detour?: Detour;
+  /** The change is made safe by Limits retention meanwhile. Its request is then one of several, and must not be sent alone. */
+  readonly detour?: true;
   /** Set if the audit stream is required, and is not expected to store the entry. */
   readonly auditOutage?: AuditOutage;
 }
@@ -328,8 +327,6 @@ export type NotVerifiedReason =
   | 'dataUnread'
   /** The stream still has the temporary settings of a detour. */
   | 'settingsLeft'
-  /** The new server has not stored that it has the replica, so the stream stays where it was. */
-  | 'notStored'
   /** A restored stream contains less than its backup. */
   | 'holdsLess';
 

@@ -10,7 +10,6 @@ import type {
 import type { DesiredFacts } from '../../replies/raft';
 import type { Outcome } from '../commands/command';
 import type { CopyRisk } from '../preconditions/copy-risk';
-import type { Detour } from '../commands/detour';
 
 /** The rows that an evacuation is planned from. Available to pages as well as the engine. */
 export interface EvacuationCluster {
@@ -62,7 +61,7 @@ export type EvacuationPhase =
 /** One stream of an evacuation. */
 export interface EvacuationRow {
   /** Set while it waits, if it needs temporary settings to move safely. */
-  readonly detour?: Detour;
+  readonly detour?: true;
   readonly stream: StreamModel;
   readonly phase: EvacuationPhase;
   /** The server is the stream's leader. */

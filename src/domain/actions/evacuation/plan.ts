@@ -3,7 +3,6 @@ import type { DomainName, ServerName } from '../../base/ids';
 import type { ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
 import type { Outcome } from '../commands/command';
 import { CopyRisks, isCopyRisk, moveOfOne, type StreamAtRisk } from '../preconditions/copy-risk';
-import type { StreamOnDetour } from '../preconditions/detour';
 import { isChanging, isInSync, leaderOf } from '../preconditions/group';
 import type {
   CatchUpProgress,
@@ -47,8 +46,8 @@ export function streamsAtRisk(rows: readonly EvacuationRow[]): readonly StreamAt
 }
 
 /** The streams that will get temporary settings while they move. */
-export function streamsOnDetour(rows: readonly EvacuationRow[]): readonly StreamOnDetour[] {
-  return rows.flatMap(({ stream, detour }) => (detour === undefined ? [] : [{ stream, detour }]));
+export function streamsOnDetour(rows: readonly EvacuationRow[]): readonly StreamModel[] {
+  return rows.flatMap(({ stream, detour }) => (detour ? [stream] : []));
 }
 
 function replicaOn({ replicas }: StreamModel, server: ServerName): ReplicaModel | undefined {
@@ -78,11 +77,9 @@ function rowHere(
     return { stream, leads, candidates: [], phase: { kind: 'stays', why: { kind: risk } } };
   const candidates = placer.place(stream, server);
   const failed = run?.failed.find(({ stream: key }) => key === stream.key);
-  const refusal = failed?.outcome.kind === 'aborted' ? failed.outcome.reason : '';
-  if (isCopyRisk(refusal)) return { stream, leads, candidates: [], phase: { kind: 'stays', why: { kind: refusal } } };
   if (failed) return { stream, leads, candidates, phase: { kind: 'failed', outcome: failed.outcome } };
   if (candidates.length > 0) {
-    const detour = risks.detourFor(stream, moveOfOne(stream));
+    const detour = risks.takesDetour(stream, moveOfOne(stream));
     return { stream, leads, candidates, phase: { kind: 'waits', why: readinessOf(stream) }, ...(detour && { detour }) };
   }
   if (stream.config === null) return { stream, leads, candidates, phase: { kind: 'waits', why: 'unread' } };

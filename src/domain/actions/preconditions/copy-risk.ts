@@ -14,9 +14,8 @@ import type { AccountModel, ClusterModel, ServerModel, StreamModel } from '../..
 import { isResponding } from '../../cluster/model/presence';
 import { quorumOf } from '../../cluster/raft/quorum';
 import type { Plan } from '../commands/command';
-import type { Detour } from '../commands/detour';
 import type { CrashRisk } from '../commands/refusal';
-import { hasRoomForLimitsRetention, takesTemporarySettings } from './detour';
+import { canTakeDetour } from './detour';
 import {
   crashSafeMoveSince,
   durableMoveSince,
@@ -27,7 +26,7 @@ import {
 } from './min-versions';
 
 /**
- * Unless a {@link Detour} avoids it, a run leaves out a stream with any of these, and a single action is refused or, for
+ * Unless a detour avoids it, a run leaves out a stream with any of these, and a single action is refused or, for
  * a {@link CrashRisk}, names it.
  */
 export type CopyRisk = (typeof copyRisks)[number];
@@ -62,17 +61,10 @@ export interface PeerChange {
   readonly switchesInterest?: boolean;
   /** The same request changes other settings than the replicas and the placement. */
   readonly changesMore?: boolean;
-  /** Any other server will do for this move, and the stream's consumers would get a second replica with it. */
-  readonly takesSecondReplica?: boolean;
 }
 
 export function moveOfOne({ replicas, configuredReplicas }: StreamModel): PeerChange {
-  return {
-    kind: 'move',
-    kept: replicas.length - 1,
-    size: configuredReplicas ?? replicas.length,
-    takesSecondReplica: true,
-  };
+  return { kind: 'move', kept: replicas.length - 1, size: configuredReplicas ?? replicas.length };
 }
 
 export function scaling({ replicas }: StreamModel, size: number): PeerChange {
@@ -119,22 +111,17 @@ export class CopyRisks {
 
   /** The risk that remains after any detour. */
   of(stream: StreamModel, change: PeerChange): CopyRisk | null {
-    return this.detourFor(stream, change) === null ? this.ofOneRequest(stream, change) : null;
+    return this.takesDetour(stream, change) ? null : this.ofOneRequest(stream, change);
   }
 
-  /** `null`: the change needs none, or has none. */
-  detourFor(stream: StreamModel, change: PeerChange): Detour | null {
-    const risk = this.ofOneRequest(stream, change);
-    if (risk === null || change.changesMore) return null;
-    if (!this.#editable.has(stream.account) || !takesTemporarySettings(stream)) return null;
-    if (risk === 'interestAtRisk') {
-      const asLimits = { ...stream, config: stream.config && { ...stream.config, retention: 'limits' as const } };
-      return hasRoomForLimitsRetention(stream) && this.ofOneRequest(asLimits, change) === null
-        ? 'limitsRetention'
-        : null;
-    }
-    const canScale = this.ofOneRequest(stream, scaling(stream, 2)) === null;
-    return risk === 'crashDuringMove' && change.takesSecondReplica && canScale ? 'secondReplica' : null;
+  /** Whether the change needs a detour, and can take one. */
+  takesDetour(stream: StreamModel, change: PeerChange): boolean {
+    const { account, config, replicas } = stream;
+    if (config?.retention !== 'interest' || change.changesMore || !this.#editable.has(account)) return false;
+    // If the replicas that stay are a quorum, the fault needs a crash as well. Scaling up takes the detour all the same.
+    const judged = change.size > replicas.length ? { ...change, kept: 0 } : change;
+    if (this.#ofCopying(stream, judged) !== 'interestAtRisk' || !canTakeDetour(stream)) return false;
+    return this.ofOneRequest({ ...stream, config: { ...config, retention: 'limits' } }, change) === null;
   }
 
   /** The risk of making the change with one request, as other tools do. */
@@ -161,7 +148,8 @@ export class CopyRisks {
     const anyBefore = (fixed: Version) => versions.some((version) => !isAtLeast(version, fixed));
     if ((config?.retention === 'interest' || switchesInterest) && anyFrom(interestCopyFaultSince))
       return 'interestAtRisk';
-    if (kind === 'scale') return anyBefore(emptyVoteIgnoredSince) ? 'crashDuringScaling' : null;
+    if (kind === 'scale')
+      return anyBefore(kept === 1 ? crashSafeMoveSince : emptyVoteIgnoredSince) ? 'crashDuringScaling' : null;
     if (size > 1) return null;
     if (anyBefore(durableMoveSince)) return 'onlyCopyAtRisk';
     return anyBefore(crashSafeMoveSince) ? 'crashDuringMove' : null;
@@ -177,9 +165,8 @@ export function withCopyRisk(plan: Plan, model: ClusterModel, stream: StreamMode
   // Without access to the account, the plan still gives a person the command to run by hand.
   if (plan.permit.kind === 'refused' && plan.permit.reason !== 'noAccess') return plan;
   const risks = new CopyRisks(model.servers.values(), model.accounts.values());
-  const detour = risks.detourFor(stream, change);
   // No single command is safe to run by hand.
-  if (detour !== null) return { ...plan, detour, cli: '', olderCli: '' };
+  if (risks.takesDetour(stream, change)) return { ...plan, detour: true, cli: '', olderCli: '' };
   const risk = stream.config === null && change.kind !== 'edit' ? 'configUnread' : risks.of(stream, change);
   if (risk === null) return plan;
   if (isCrashRisk(risk)) return { ...plan, risk };

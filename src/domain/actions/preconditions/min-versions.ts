@@ -41,7 +41,7 @@ export const moveTagsSince: Version = { major: 2, minor: 11, patch: 0, pre: '' }
  */
 export const durableMoveSince: Version = { major: 2, minor: 10, patch: 9, pre: '' };
 
-/** Before this version, an R1 stream can end up on its new server without its messages if either crashes. */
+/** Before this version, an R1 stream that is moved or scaled up can lose its messages if one of its servers crashes. */
 export const crashSafeMoveSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
 
 /**

@@ -2,15 +2,15 @@ import { expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import { realSettingsKey } from '../../base/temporary-settings';
-import type { ClusterModel, ConsumerModel } from '../../cluster/model/cluster-model';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ReportedStreamConfig } from '../../replies/jsz';
 import { planSpread } from '../balance/spread';
 import { defaultMaxAge } from '../commands/action';
 import type { Command } from '../commands/command';
 import { evacuationClusterOf } from '../evacuation/evacuation';
 import { evacuation, streamsOnDetour } from '../evacuation/plan';
-import { isPlanStillValid, planCommand } from './actions';
+import { CopyRisks, scaling } from '../preconditions/copy-risk';
+import { planCommand } from './actions';
 
 const [domain, account, n1] = [domainName(''), accountId('APP'), serverName('n1')];
 const stream = streamKey(domain, account, streamName('S'));
@@ -18,21 +18,16 @@ const names = ['n1', 'n2', 'n3', 'n4'];
 const move = { kind: 'streamMove', stream, from: n1 } as const;
 const interest = { retention: 'interest' } as const;
 
-/** Three R1 streams of 100 messages and 1,024 bytes on `n1`, in an account that Conclave can edit. */
-function cluster(version: string, config: Partial<ReportedStreamConfig> = {}): ClusterModel {
+/** Three streams of 100 messages and 1,024 bytes, in an account that Conclave can edit. */
+function cluster(version: string, config: Partial<ReportedStreamConfig> = {}, on = ['n1']): ClusterModel {
   const servers = names.reduce((all, name) => all.withServer(name, { version, tags: [name] }), aCluster());
-  const full = ['S', 'T', 'U'].reduce((all, name) => all.withStream(name, ['n1'], { config: true }), servers);
+  const full = ['S', 'T', 'U'].reduce((all, name) => all.withStream(name, on, { config: true }), servers);
   const model = modelOf(full.poll(0), 200);
   return {
     ...model,
     accounts: new Map([[account, { ...model.accounts.get(account)!, access: 'prefix' }]]),
     streams: new Map([...model.streams].map(([key, one]) => [key, { ...one, config: { ...one.config!, ...config } }])),
   };
-}
-
-function withConsumer(model: ClusterModel, config: object): ClusterModel {
-  const rows = [{ config: { durable: true, replicas: 0, other: {}, ...config } } as ConsumerModel];
-  return { ...model, consumersByStream: new Map([[stream, { rows, sources: [] }]]) };
 }
 
 const planOf = (model: ClusterModel, command: Command = move) =>
@@ -45,29 +40,26 @@ const planOf = (model: ClusterModel, command: Command = move) =>
 
 function way(model: ClusterModel, command?: Command): string {
   const { permit, risk, detour } = planOf(model, command);
-  return permit.kind === 'refused' ? `refused: ${permit.reason}` : (detour ?? risk ?? 'direct');
+  return permit.kind === 'refused' ? `refused: ${permit.reason}` : detour ? 'detour' : (risk ?? 'direct');
 }
 
 it.each([
-  ['2.15.3', interest, 'limitsRetention'],
-  ['2.15.3', { ...interest, maxMessages: 200, maxBytes: 2048 }, 'limitsRetention'],
+  ['2.15.3', interest, 'detour'],
+  ['2.15.3', { ...interest, maxMessages: 200, maxBytes: 2048 }, 'detour'],
   ['2.15.3', { ...interest, maxMessages: 199 }, 'refused: interestAtRisk'],
   ['2.15.3', { ...interest, maxBytes: 2047 }, 'refused: interestAtRisk'],
   ['2.15.3', { ...interest, maxMessagesPerSubject: 1000 }, 'refused: interestAtRisk'],
   ['2.15.3', { ...interest, sealed: true }, 'refused: interestAtRisk'],
   ['2.15.3', {}, 'direct'],
-  ['2.14.10', interest, 'secondReplica'],
-  ['2.12.3', {}, 'secondReplica'],
-  ['2.12.2', {}, 'crashDuringMove'],
-  ['2.12.3', { other: { metadata: { [realSettingsKey]: '{"replicas":1}' } } }, 'crashDuringMove'],
-  ['2.11.17', {}, 'crashDuringMove'],
+  ['2.14.10', interest, 'crashDuringMove'],
 ])('on %s, an R1 stream with %j moves by %s, also in runs', (version, config, expected) => {
   const model = cluster(version, config);
   expect(way(model)).toBe(expected);
   const rows = evacuationClusterOf(model);
-  const detour = ['limitsRetention', 'secondReplica'].find((one) => one === expected);
-  expect(streamsOnDetour(evacuation(rows, n1, domain, null).rows)[0]?.detour).toBe(detour);
-  expect(planSpread(rows).detours[0]?.detour).toBe(detour);
+  const hasDetours = [streamsOnDetour(evacuation(rows, n1, domain, null).rows), planSpread(rows).detours].map(
+    ({ length }) => length > 0,
+  );
+  expect(hasDetours).toEqual(Array(2).fill(expected === 'detour'));
 });
 
 it('a plan with a detour gives no command to run by hand, and the servers may not evacuate its stream', () => {
@@ -76,17 +68,13 @@ it('a plan with a detour gives no command to run by hand, and the servers may no
   expect(way(model, { kind: 'serverEvacuate', domain, server: n1 })).toBe('refused: interestAtRisk');
 });
 
-it('a second replica is no way to a tag, or for a consumer that would stay behind', () => {
-  const model = cluster('2.14.10');
-  expect(way(model, { ...move, tag: 'n2' })).toBe('crashDuringMove');
-  expect([{}, { replicas: 1 }, { durable: false }].map((config) => way(withConsumer(model, config)))).toEqual([
-    'secondReplica',
-    'crashDuringMove',
-    'crashDuringMove',
-  ]);
-});
-
-it('a move that was confirmed with a detour is not sent with a risk', () => {
-  const model = cluster('2.14.10');
-  expect(isPlanStillValid(planOf(model), planOf(withConsumer(model, { replicas: 1 })))).toBe(false);
+it('scaling up takes a detour also if the replicas that stay are a quorum, and does without if it cannot', () => {
+  const takesDetour = (config: Partial<ReportedStreamConfig>, size: number) => {
+    const { servers, accounts, streams } = cluster('2.15.3', config, ['n1', 'n2']);
+    const [risks, row] = [new CopyRisks(servers.values(), accounts.values()), streams.get(stream)!];
+    return [risks.takesDetour(row, scaling(row, size)), risks.of(row, scaling(row, size))];
+  };
+  expect(takesDetour(interest, 3)).toEqual([true, null]);
+  expect(takesDetour({ ...interest, sealed: true }, 3)).toEqual([false, null]);
+  expect(takesDetour(interest, 1)).toEqual([false, null]);
 });

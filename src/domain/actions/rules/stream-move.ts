@@ -1,7 +1,6 @@
 import type { ServerName } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { consumersOf } from '../../cluster/model/stream-consumers';
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import {
   allServersSupport,
@@ -42,11 +41,7 @@ export const streamMove: Action<Move> = {
         natsRequest(subject, body),
       ),
     };
-    if (!stream) return plan;
-    const takesSecondReplica = command.tag === undefined && consumersOf(model, stream.key).every(followsStream);
-    const judged = withCopyRisk(plan, model, stream, { ...moveOfOne(stream), takesSecondReplica });
-    // Whoever has confirmed a move without a risk has not accepted one.
-    return judged.risk === undefined ? judged : { ...judged, basis: { ...judged.basis, asked: judged.risk } };
+    return stream ? withCopyRisk(plan, model, stream, moveOfOne(stream)) : plan;
   },
   verdict: (model, plan, { stream, from, tag }): Verification => {
     const verdict = verifyReplicas(model.streams.get(stream), from);
@@ -55,14 +50,6 @@ export const streamMove: Action<Move> = {
     return isThere ? verdict : { kind: 'open', reason: 'elsewhere' };
   },
 };
-
-/**
- * Whether the consumer gets a replica wherever its stream does. Any other stays on its server, and loses its outstanding
- * acks when the stream leaves that server by scaling down.
- */
-function followsStream({ config }: ConsumerModel): boolean {
-  return config === null || (config.replicas === 0 && (config.durable || Boolean(config.other['name'])));
-}
 
 function requestOf(
   model: ClusterModel,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { realSettingsKey } from '../../base/temporary-settings';
-import { withLimitsRetention, withMoreReplicas, withRealSettings } from './temporary';
+import { withLimitsRetention, withRealSettings } from './temporary';
 import { readStreamConfig } from './wire';
 
 const { config } = readStreamConfig({ name: 'S', retention: 'interest', num_replicas: 1, metadata: { team: 'a' } });
@@ -9,17 +9,15 @@ it('temporary Limits retention discards no old message', () => {
   expect(withLimitsRetention(config)).toMatchObject({ retention: 'limits', discard: 'new' });
 });
 
-it.each([withLimitsRetention(config), withMoreReplicas(config, 2)])(
-  'setting back undoes change %#, and keeps what was edited meanwhile',
-  (changed) => {
-    expect(withRealSettings({ ...changed, description: 'Orders' })).toEqual({
-      ...config,
-      description: 'Orders',
-    });
+it('setting back undoes that, and keeps what was edited meanwhile', () => {
+  const edited = { ...withLimitsRetention(config), description: 'Orders' };
+  expect(withRealSettings(edited)).toEqual({ ...config, description: 'Orders' });
+});
+
+it.each(['{"sealed":true}', '{"retention":"interest","discard":"old","sealed":true}', 'text'])(
+  'metadata that says %s sets nothing',
+  (noted) => {
+    const odd = { ...config, metadata: { [realSettingsKey]: noted } };
+    expect(withRealSettings(odd)).toBe(odd);
   },
 );
-
-it.each(['{"sealed":true}', '{"replicas":1,"sealed":true}', 'text'])('metadata that says %s sets nothing', (noted) => {
-  const odd = { ...config, metadata: { [realSettingsKey]: noted } };
-  expect(withRealSettings(odd)).toBe(odd);
-});

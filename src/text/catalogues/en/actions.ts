@@ -168,8 +168,6 @@ export default {
       'The change was made, but Conclave could not compare every replica and consumer with the stream as it was. Check the stream.',
     settingsLeft:
       'The stream still has temporary settings. When its replicas are in sync, use “Set back temporary settings” on its page.',
-    notStored:
-      'The stream stays where it was. The new server took no snapshot of the meta group in time, and would have lost the stream in a crash. Check that it runs, and that meta_compact does not delay its snapshots.',
     holdsLess:
       'The stream exists with its configuration, but contains less than the backup. Re-create any missing consumers: a server can delete them about 30 seconds after it starts.',
     fieldsDropped:

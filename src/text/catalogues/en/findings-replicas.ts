@@ -182,8 +182,8 @@ export default {
   temporarySettings: {
     title_one: '{{subject}} still has the temporary settings of a move',
     title_other: '{{subject}} still have the temporary settings of a move',
-    evidence: 'Conclave changed {{first}} to move it safely, and has not set it back to {{real}}.',
-    risk: 'With Limits retention, the stream keeps acknowledged messages until it is full, and then refuses new ones. With two replicas, it stops if either server does.',
+    evidence: 'Conclave gave {{first}} Limits retention to move it safely, and has not set it back to Interest.',
+    risk: 'With Limits retention, the stream keeps acknowledged messages until it is full, and then refuses new ones.',
     steps:
       'Check that all replicas of the stream are in sync, and hold the same messages.\nUse “Set back temporary settings” on the stream’s page.\nIf the stream is not yet where you wanted it, move or scale it again.',
     avoid: 'Do not set the stream back while a replica is missing or behind.',

@@ -29,9 +29,9 @@ export default {
     anyTool:
       'Another tool can lose messages with this change, because the fault is in the servers. A command or file from here does not avoid it.',
     crashDuringMove:
-      'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move, or its new server in the minute after it, even with an intact disk. From 2.12.3 on, Conclave avoids the risk if it has access to the account, you choose no tag, and every consumer has a name and takes its replica count from the stream.',
+      'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move, or its new server in the minute after it, even with an intact disk.',
     crashDuringScaling:
-      'Before nats-server 2.12, this stream can lose all its messages if one of its servers crashes before the new replicas are in sync, even with an intact disk.',
+      'On these versions of nats-server, this stream can lose all its messages, or its consumers their positions, if one of its servers crashes before the new replicas are in sync, even with an intact disk.',
     crashAfterUpdate:
       'From nats-server 2.11.0 to 2.12.2, a server that crashes in the minute after any change to a stream can delete its replica when it restarts. An R1 stream is then gone, and an R2 stream has no leader.',
   },
@@ -39,10 +39,7 @@ export default {
     title: 'Conclave changes the stream’s settings meanwhile',
     streams_one: '{{count}} stream gets temporary settings, to move safely',
     streams_other: '{{count}} streams get temporary settings, to move safely',
-    limitsRetention:
-      'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would discard messages. So Conclave sets the retention to Limits, makes the change, and sets it back. Meanwhile the stream also keeps acknowledged messages, and if they fill it, it refuses new ones.',
-    secondReplica:
-      'Before nats-server 2.15, an R1 stream can lose its messages if its server crashes during a move. So Conclave adds a second replica, waits up to a minute until the new server would keep it in a crash, makes it the leader, and scales back to R1. Meanwhile the stream needs both servers.',
+    how: 'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would discard messages. So Conclave sets the retention to Limits, makes the change, and sets it back. Meanwhile the stream also keeps acknowledged messages, and if they fill it, it refuses new ones.',
     interrupted: 'If Conclave is stopped in between, a finding says what is left to do.',
     setBack: 'Set back temporary settings…',
   },

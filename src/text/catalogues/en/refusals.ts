@@ -23,9 +23,9 @@ export default {
   interestAtRisk:
     'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would start without its consumers and discard messages. Conclave avoids that by using Limits retention meanwhile, but cannot here. It needs access to the account, half of the stream’s limits on messages and bytes free, no limit for each subject, and an edit that changes nothing else. Sealed streams and those that the servers create have no safe way: back them up, and restore them where you need them.',
   crashDuringMove:
-    'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move. Back up such a stream, and move it from its own page. From 2.12.3 on, Conclave avoids the risk if it has access to the account, and every consumer has a name and takes its replica count from the stream.',
+    'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move. Back up such a stream, and move it from its own page.',
   crashDuringScaling:
-    'Before nats-server 2.12, a stream that at least doubles its replicas can lose all its messages if a server crashes before the new ones are in sync. Back up such a stream, and scale it from its own page.',
+    'Before nats-server 2.15, an R1 stream that gets more replicas, and before 2.12 any stream that at least doubles them, can lose all its messages if a server crashes before the new ones are in sync. Back up such a stream, and scale it from its own page.',
   crashAfterUpdate:
     'From nats-server 2.11.0 to 2.12.2, a server that crashes in the minute after a change to a stream can delete its replica, which an R1 or R2 stream cannot spare. Back up such a stream, and change it from its own page.',
   notACopy: 'This server holds no replica of the stream.',

@@ -150,8 +150,8 @@ export default {
   },
   temporarySettings: {
     title_other: '{{subject}} 仍在使用迁移时的临时设置',
-    evidence: 'Conclave 为安全迁移更改了 {{first}}，但尚未将其改回 {{real}}。',
-    risk: '保留策略为 Limits 时，流会保留已确认的消息直至写满，随后拒绝新消息。有两个副本时，任一服务器停止都会使流停止。',
+    evidence: 'Conclave 为安全迁移将 {{first}} 的保留策略设为 Limits，但尚未改回 Interest。',
+    risk: '保留策略为 Limits 时，流会保留已确认的消息直至写满，随后拒绝新消息。',
     steps:
       '确认该流的所有副本都已同步，且保存的消息相同。\n在流页面上使用“恢复临时设置”。\n如果该流尚未到达预期位置，请再次迁移或扩缩容。',
     avoid: '在有副本缺失或落后时，不要恢复设置。',

@@ -11,23 +11,21 @@ const settlingTime: DurationMs = 60_000;
 
 /** Streams that still have the temporary settings of a move, although no replica is being copied any more. */
 export function temporarySettings(): FindingRule {
-  const suspects = new Suspects<{ readonly asset: StreamModel; readonly real: string }>();
+  const suspects = new Suspects<{ readonly asset: StreamModel }>();
   return ({ model }) => {
     for (const asset of model.streams.values()) {
-      const real = realSettingsOf(asset);
-      if (real === null) continue;
+      if (realSettingsOf(asset) === null) continue;
       const { key, domain } = asset;
       if (asset.group.leadership.kind !== 'led' || isCopying(asset)) suspects.keep(key);
       else {
-        const member = { asset, real: 'retention' in real ? 'retention=interest' : 'num_replicas=1' };
         const id = `temporarySettings:${domain}`;
-        suspects.add(model, { key, id, member, asOf: configuredAt(model, asset), holdFor: settlingTime });
+        suspects.add(model, { key, id, member: { asset }, asOf: configuredAt(model, asset), holdFor: settlingTime });
       }
     }
     return suspects.results((members) => ({
       code: 'temporarySettings',
       severity: 'P2',
-      ...about(model, members, { real: { text: members[0].real } }),
+      ...about(model, members, {}),
       raiseAfter: 1,
     }));
   };

@@ -108,7 +108,7 @@ const cases: readonly RuleCase[] = [
   {
     code: 'temporarySettings',
     severity: 'P2',
-    says: /^APP \/ ORDERS still has the temporary settings of a move \| .* back to retention=interest\.$/,
+    says: /^APP \/ ORDERS still has the temporary settings of a move \| .* back to Interest\.$/,
     good: withOrders,
     bad: reporting(withOrders, (_, stream) => withTemporarySettings(stream)),
     unknown: reporting(withOrders.changeStream('ORDERS', { leader: null }), (_, stream) =>
