@@ -146,13 +146,12 @@ const ofInterest: readonly RemovalCase[] = [
     consumers: [exhausted],
     change: { resetTo: 7 },
     removes: [0, 1],
-    atLast: 1,
     since: 14,
   },
 ];
 
 const ofQueue: readonly RemovalCase[] = [
-  { name: 'a mirror', change: 'mirror', removes: [0, 30], atLast: 30 },
+  { name: 'a mirror', change: 'mirror', removes: [0, 30] },
   { name: 'deleting the consumer', consumers: [{}], change: 'consumerDelete', removes: null },
   { name: 'narrowing a filter', consumers: [{}], change: { consumer: on('a') }, removes: null },
   {
@@ -174,7 +173,6 @@ const ofQueue: readonly RemovalCase[] = [
     consumers: [exhausted],
     change: { resetTo: 7 },
     removes: [0, 1],
-    atLast: 1,
     since: 14,
   },
 ];
