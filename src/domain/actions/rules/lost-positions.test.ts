@@ -36,6 +36,7 @@ it.each<[string, Command, string, readonly string[] | undefined]>([
     '2.15.3',
     ['n3'],
   ],
+  ['removing a peer on older servers', { kind: 'streamPeerRemove', stream, server: n3 }, '2.12.15', servers],
   ['scaling down on older servers', { kind: 'streamScale', stream, replicas: 1 }, '2.14.10', ['n2', 'n3']],
   ['scaling down on 2.15', { kind: 'streamScale', stream, replicas: 1 }, '2.15.3', undefined],
   ['scaling up', { kind: 'streamScale', stream, replicas: 5 }, '2.14.10', undefined],

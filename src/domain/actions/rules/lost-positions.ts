@@ -1,11 +1,11 @@
 import type { ConsumerKey, ServerName, StreamKey } from '../../base/ids';
 import type { Version } from '../../base/version';
-import type { ClusterModel, ConsumerModel } from '../../cluster/model/cluster-model';
-import { consumersOf, consumersWhere } from '../../cluster/model/stream-consumers';
+import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { consumersOf } from '../../cluster/model/stream-consumers';
 import { expiresSooner } from '../../config/removal/consumers';
 import { allServersSupport, type PermitContext } from '../commands/action';
 import type { Plan } from '../commands/command';
-import { isOn } from './server-loss';
+import { isOn, type PeerIdentity } from './server-loss';
 
 /**
  * From this version on, a consumer's state is replicated to its new server when its stream is scaled down. Older ones copy only its delivered
@@ -28,11 +28,10 @@ function lostPositions(plan: Plan, model: ClusterModel, { preflight }: PermitCon
   if (command.kind === 'serverRemove') {
     const { target } = command;
     const peer = target.kind === 'server' ? { server: target.name, peer: null } : { server: null, peer: target.id };
-    const isOnlyThere = ({ replicas }: ConsumerModel) =>
-      replicas.length > 0 && replicas.every((one) => isOn(one, peer));
-    return keysOf(consumersWhere(isOnlyThere)(model));
+    return [...model.streams.values()].flatMap((stream) => byPeerRemoval(model, stream, peer));
   }
-  if (command.kind === 'streamPeerRemove') return keysOf(confinedTo(model, command.stream, [command.server], 1));
+  if (command.kind === 'streamPeerRemove')
+    return byPeerRemoval(model, model.streams.get(command.stream), { server: command.server, peer: null });
   if (!('stream' in command)) return [];
   const comparison = preflight?.kind === 'streamAgainst' ? preflight.comparison : null;
   const size = effect.kind === 'replicasChange' ? effect.to : comparison?.moves === true ? comparison.replicas : null;
@@ -41,6 +40,15 @@ function lostPositions(plan: Plan, model: ClusterModel, { preflight }: PermitCon
   // The servers choose which replicas go, and keep the leader's.
   const followers = basis.members.filter((server) => server !== basis.leader);
   return keysOf(confinedTo(model, command.stream, followers, dropped));
+}
+
+/** Older servers can place every consumer of the stream anew, so one on a live server may start again elsewhere. */
+function byPeerRemoval(model: ClusterModel, stream: StreamModel | undefined, peer: PeerIdentity) {
+  if (stream?.replicas.some((replica) => isOn(replica, peer)) !== true) return [];
+  const migrate = allServersSupport(model, consumersMigrateSince);
+  const isExposed = ({ replicas }: ConsumerModel) =>
+    replicas.every((replica) => isOn(replica, peer)) || (!migrate && replicas.length < stream.replicas.length);
+  return keysOf(consumersOf(model, stream.key).filter(isExposed));
 }
 
 /** The stream's consumers that have at most `most` replicas, all of them on these servers. */

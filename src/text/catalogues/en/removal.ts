@@ -20,8 +20,8 @@ export default {
     'Copying a message acknowledges it, so the servers can delete it from {{streams}}, where acknowledged messages are not kept.',
   needsRight: 'This change deletes messages, so it needs the right to purge.',
   positions_one:
-    'Consumer {{consumers}} can lose its position, because its only replicas are on servers that may leave. It can then skip messages or deliver them again.',
+    'Consumer {{consumers}} can lose its position, because it is not replicated on all of the stream’s servers. It can then skip messages or deliver them again.',
   positions_other:
-    'Consumers {{consumers}} can lose their positions, because their only replicas are on servers that may leave. They can then skip messages or deliver them again.',
+    'Consumers {{consumers}} can lose their positions, because they are not replicated on all of their stream’s servers. They can then skip messages or deliver them again.',
   expires: 'Once the consumer has been inactive for its inactive threshold, the server deletes it with its position.',
 } as const;
