@@ -60,6 +60,8 @@ export interface Kill {
 
 export interface Evidence {
   readonly case: PlanCase;
+  /** Of the servers. */
+  readonly version: string;
   readonly ledger: ApplicationLog;
   /** The id of the first message that was published after the plan. */
   readonly firstOfTraffic: number;

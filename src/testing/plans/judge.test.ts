@@ -46,6 +46,7 @@ function evidenceOf(wish: Wish, story: Story, fates: readonly Fate[] = ['exhaust
   const changed = outcome?.kind === 'verified' && wish.kind === 'streamUpdate' && wish.change;
   return {
     case: scene,
+    version: '2.15.3',
     ledger: {
       published: range(1, 10 + traffic).map((seq) => ({ id: seq - 1, seq, topic: 'a', sentAt: seq > 10 ? 1500 : 0 })),
       deliveries: new Map([['C', new Map(deliveries)]]),
@@ -216,6 +217,11 @@ describe('outcomes', () => {
     expect(copied(4, notVerified('timeout'))).toEqual([]);
     expect(copied(10, notVerified('timeout'))).toEqual(['unnamedLoss']);
     expect(copied(4, verified)).toEqual(['verifiedAfterLoss']);
+  });
+
+  it('takes the alarm for a lost interest stream in memory for true', () => {
+    const scene = { ...interest, storage: 'memory' } as const;
+    expect(broken(move, { scene, kill: crash, left: [], outcome: notVerified('dataMissing') })).toEqual([]);
   });
 
   it('finds a false alarm', () => {

@@ -44,9 +44,9 @@ function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   if (isStillCopying(evidence, loss)) return unfinishedCopy;
   const isVerified = outcome?.kind === 'verified';
   const isKillDuring = wasSent(evidence) && kill !== null && kill.at <= times.ended;
-  // All but one of the risks are also of a crash soon after the change.
-  const isAtRisk =
-    risk === 'crashDuringScaling' ? isKillDuring : risk !== undefined && wasSent(evidence) && kill !== null;
+  // The other risks are also of a crash soon after the change. On 2.11 any change has that risk, but a plan names only one.
+  const isBrief = risk === 'crashDuringScaling' && !evidence.version.startsWith('2.11.');
+  const isAtRisk = risk !== undefined && (isBrief ? isKillDuring : wasSent(evidence) && kill !== null);
   const excuse = reasonOfKill(evidence, loss) ?? (isAtRisk ? `the plan named ${risk}` : null);
   if (excuse === null) return { rule: isVerified ? 'verifiedAfterLoss' : 'unnamedLoss', text: loss.text };
   const vouches = isVerified && changesPeers(scene.wish) && isKillDuring && couldBeSeen(evidence, loss);

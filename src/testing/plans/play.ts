@@ -78,6 +78,7 @@ async function play(
       judgeAtRest(oracle, known.case.name, (after) => ({
         ...known,
         after,
+        version: world.cluster.version,
         kill: faults.kill,
         times: { planned, ended: at, read: Date.now() },
       })),

@@ -31,17 +31,20 @@ function byRequest(evidence: Evidence, message: SentMessage, moment: Horizon): b
   return matches(message) && isInTime && !isKept && (message.seq ?? 0) < (wish.upTo ?? Infinity);
 }
 
-function byConfiguration(evidence: Evidence, message: SentMessage, moment: Horizon, isChanged: boolean): boolean {
+function isOverLimit(evidence: Evidence, message: SentMessage, moment: Horizon, config: Settings): boolean {
   const { case: scene, times } = evidence;
-  const { wish, readers } = scene;
-  const config = { ...streamSettings(scene), ...(isChanged && wish.kind === 'streamUpdate' && wish.change) };
   const limit = (field: string) => Number(config[field] ?? Infinity);
   const newer = newerThan(evidence, message, moment);
   const room = Math.min(limit('max_msgs'), Math.floor(limit('max_bytes') / messageBytes(scene)));
   if (newer.length >= room) return true;
   if (newer.filter(({ topic }) => topic === message.topic).length >= limit('max_msgs_per_subject')) return true;
-  if (((moment === 'plan' ? times.planned : times.read) - message.sentAt) * 1e6 >= limit('max_age')) return true;
+  return ((moment === 'plan' ? times.planned : times.read) - message.sentAt) * 1e6 >= limit('max_age');
+}
 
+function byConfiguration(evidence: Evidence, message: SentMessage, moment: Horizon, isChanged: boolean): boolean {
+  const { wish, readers } = evidence.case;
+  const config = { ...streamSettings(evidence.case), ...(isChanged && wish.kind === 'streamUpdate' && wish.change) };
+  if (isOverLimit(evidence, message, moment, config)) return true;
   const states = readers.map((reader) => stateOf(evidence, reader, message, moment, isChanged));
   if (config['retention'] === 'workqueue') return states.includes('done');
   return config['retention'] === 'interest' && !states.includes('needed');
@@ -66,7 +69,8 @@ export function stateOf(
   isChanged: boolean,
 ): 'unwanted' | 'needed' | 'done' {
   const { case: scene, ledger, plan } = evidence;
-  if (moment === 'end' && wasOnlyInKilledMemory(evidence, reader.name)) return 'unwanted';
+  // A stream on disk outlives such a consumer, and then drops what only that one needed.
+  if (moment === 'end' && scene.storage === 'file' && wasOnlyInKilledMemory(evidence, reader.name)) return 'unwanted';
   const wish = isChanged && reader === scene.readers[0] ? scene.wish : null;
   const change = wish?.kind === 'consumerUpdate' ? wish.change : {};
   const config = readerSettings(scene.name, reader);
@@ -80,6 +84,10 @@ export function stateOf(
     return 'done';
   const delivery = ledger.deliveries.get(reader.name)?.get(id);
   if (delivery === undefined || (delivery.isTraffic && moment === 'plan')) return 'needed';
+  // With the policy All, an outstanding message that a limit removes acknowledges those before it.
+  const isPushedOut = (later: number) => isOverLimit(evidence, ledger.published[later]!, moment, streamSettings(scene));
+  const delivered = [...ledger.deliveries.get(reader.name)!.keys()];
+  if (reader.ackPolicy === 'all' && delivered.some((later) => later > id && isPushedOut(later))) return 'done';
   // The servers remove an exhausted message at one of their own checks. Until then, a change can still be the cause.
   if (delivery.fate === 'exhausted') return moment === 'plan' && scene.retention !== 'limits' ? 'needed' : 'done';
   return delivery.fate === 'outstanding' && change['max_deliver'] !== 1 ? 'needed' : 'done';
