@@ -5,7 +5,7 @@ import type { PipelineDeps } from '../deps';
 import { runCommand, verifyAgain, type Deliver } from '../run';
 import type { DataVerdict } from './compare-data';
 import { followCopies } from './follow-copies';
-import type { Progress } from './progress';
+import type { ChangeProgress } from './progress';
 import { prepareBaselines } from './reading';
 
 /**
@@ -19,7 +19,7 @@ export async function changeDirectly(
   deps: PipelineDeps,
   confirmed: ConfirmedPlan,
   deliver: Deliver,
-  progress: Progress,
+  progress: ChangeProgress,
 ): Promise<Outcome> {
   const { clock } = deps;
   const takeBaselines = await prepareBaselines(deps, confirmed.command);

@@ -8,7 +8,7 @@ import { isNotResponding } from '../../domain/cluster/model/presence';
 import { sleep } from '../../lib/waiting';
 import type { PipelineDeps } from '../deps';
 import { compareData, worstOf, type DataVerdict } from './compare-data';
-import { stillRunning, type Progress } from './progress';
+import { stillRunning, type ChangeProgress } from './progress';
 import { readStreams } from './reading';
 
 const lookEvery: DurationMs = 500;
@@ -23,7 +23,7 @@ const patience: DurationMs = 600_000;
 export async function followCopies(
   deps: PipelineDeps,
   baselines: readonly Baseline[],
-  progress: Progress,
+  progress: ChangeProgress,
   isRemoving = false,
 ): Promise<DataVerdict> {
   const verdicts: DataVerdict[] = [];
@@ -43,7 +43,7 @@ export async function followCopies(
 async function awaitRest(
   deps: PipelineDeps,
   baselines: readonly Baseline[],
-  { tell, isAbandoned }: Progress,
+  { tell, isAbandoned }: ChangeProgress,
 ): Promise<readonly Baseline[] | null> {
   const { clock } = deps;
   const streams = baselines.map(({ stream }) => stream);

@@ -7,7 +7,7 @@ import { sleep } from '../../lib/waiting';
 import type { PipelineDeps } from '../deps';
 import { send } from '../run';
 import { changeDirectly } from './change-directly';
-import { isRunning, type Progress } from './progress';
+import { isRunning, type ChangeProgress } from './progress';
 import { takeDetour } from './take-detour';
 
 const lookEvery: DurationMs = 500;
@@ -62,7 +62,7 @@ export class PeerChanges {
         followed.outcome = outcome;
         resolve(outcome);
       };
-      const progress: Progress = { tell, isAbandoned, isCalledOff: () => isCalledOff() || isAbandoned() };
+      const progress: ChangeProgress = { tell, isAbandoned, isCalledOff: () => isCalledOff() || isAbandoned() };
       const deliver = async (fresh: Plan) => admit(fresh) ?? send(deps, fresh);
       const work = plan.detour
         ? takeDetour(deps, plan, admit, progress)

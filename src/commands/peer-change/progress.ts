@@ -7,7 +7,7 @@ export function isRunning(outcome: Outcome): boolean {
 }
 
 /** How the work on a change of peers, which can outlast whoever asked for it, keeps in touch with them. */
-export interface Progress {
+export interface ChangeProgress {
   /** Tells the outcome so far. */
   readonly tell: (outcome: Outcome) => void;
   /** The change is no longer wanted. What was sent is still followed, and temporary settings are still set back. */

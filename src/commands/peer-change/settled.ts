@@ -1,10 +1,10 @@
-import type { Reading } from '../../domain/actions/arrival/arrival';
+import type { StreamReading } from '../../domain/actions/arrival/arrival';
 import { isAtRest, isInSync } from '../../domain/actions/preconditions/group';
 import type { StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { sleep } from '../../lib/waiting';
 import type { PipelineDeps } from '../deps';
-import type { Progress } from './progress';
+import type { ChangeProgress } from './progress';
 import { readStreams } from './reading';
 
 const firstPause: DurationMs = 100;
@@ -13,7 +13,11 @@ const longestPause: DurationMs = 5000;
 const patience: DurationMs = 120_000;
 
 /** Waits until every replica of the stream and of its durable consumers is in sync. Resolves with whether they are. */
-export async function awaitSettled(deps: PipelineDeps, key: StreamKey, { isAbandoned }: Progress): Promise<boolean> {
+export async function awaitSettled(
+  deps: PipelineDeps,
+  key: StreamKey,
+  { isAbandoned }: ChangeProgress,
+): Promise<boolean> {
   const { clock } = deps;
   const endsAt = clock.now() + patience;
   for (let pause = firstPause; !isAbandoned() && clock.now() < endsAt; pause = Math.min(pause * 2, longestPause)) {
@@ -26,7 +30,7 @@ export async function awaitSettled(deps: PipelineDeps, key: StreamKey, { isAband
   return false;
 }
 
-function isSettled({ stream, consumers, listed }: Reading): boolean {
+function isSettled({ stream, consumers, listed }: StreamReading): boolean {
   if (!isAtRest(stream) || !stream.replicas.every(isInSync)) return false;
   return (listed ?? consumers).every(
     (consumer) =>

@@ -13,7 +13,7 @@ import type { PipelineDeps } from '../deps';
 import { planUnattended, recheck, runCommand, send } from '../run';
 import { changeDirectly, withData } from './change-directly';
 import { followCopies } from './follow-copies';
-import { stillRunning, type Progress } from './progress';
+import { stillRunning, type ChangeProgress } from './progress';
 import { prepareBaselines } from './reading';
 import { awaitSettled } from './settled';
 import { editOf, afterChange } from './stream-edit';
@@ -25,7 +25,7 @@ const notSent: Outcome = { kind: 'aborted', reason: 'configUnread' };
 interface Journey {
   readonly deps: PipelineDeps;
   readonly stream: StreamKey;
-  readonly progress: Progress;
+  readonly progress: ChangeProgress;
 }
 
 /** `admit`: takes the checked plan just before its first request is sent, and returns an outcome if it must not be. */
@@ -33,7 +33,7 @@ export async function takeDetour(
   deps: PipelineDeps,
   confirmed: ConfirmedPlan,
   admit: (plan: Plan) => Outcome | null,
-  progress: Progress,
+  progress: ChangeProgress,
 ): Promise<Outcome> {
   const { clock } = deps;
   const takeBaselines = await prepareBaselines(deps, confirmed.command);

@@ -20,7 +20,7 @@ import { peersOf } from '../preconditions/group';
 import type { Baseline } from './baseline';
 
 /** One read of a stream after the change. */
-export interface Reading {
+export interface StreamReading {
   readonly stream: StreamWithState;
   /** Those whose leaders have responded to this read. */
   readonly consumers: readonly ConsumerModel[];
@@ -46,7 +46,12 @@ export type Arrival = Shortfall | { readonly kind: 'whole' } | { readonly kind: 
 /** Whether somebody has asked for what has become of the stream or of this consumer. */
 export type IsRequested = (consumer: ConsumerModel | null) => boolean;
 
-export function judgeArrival(baseline: Baseline, earlier: Reading, later: Reading, isRequested: IsRequested): Arrival {
+export function judgeArrival(
+  baseline: Baseline,
+  earlier: StreamReading,
+  later: StreamReading,
+  isRequested: IsRequested,
+): Arrival {
   const watched = baseline.consumers.filter((consumer) => isLasting(consumer) && !isRequested(consumer));
   const pairs = watched.map((before) => ({ before, after: later.consumers.find(({ key }) => key === before.key) }));
   const isGone = ({ key }: ConsumerModel) => later.listed?.every((one) => one.key !== key) === true;
@@ -84,7 +89,7 @@ interface ConsumerPair {
 
 function missingFromStream(
   baseline: Baseline,
-  { stream, at }: Reading,
+  { stream, at }: StreamReading,
   consumers: readonly ConsumerPair[],
 ): Pick<Shortfall, 'kind' | 'messages'> | null {
   const old = baseline.stream.state;
@@ -94,7 +99,10 @@ function missingFromStream(
   if (damage?.kind === 'rewound') return damage;
   if (isLimitRemoving(old, stream, at) || isDeletionUsual(baseline.stream, stream)) return null;
   if (damage !== null) return damage;
-  const awaited = consumers.reduce((most, pair) => Math.max(most, stillAwaited(pair, baseline.stream, stream)), 0);
+  const awaited = consumers.reduce(
+    (highest, pair) => Math.max(highest, stillAwaited(pair, baseline.stream, stream)),
+    0,
+  );
   const messages = awaited - approximate(stream.state.messages);
   return messages > 0 ? { kind: 'thinned', messages } : null;
 }
@@ -116,8 +124,8 @@ function stillAwaited({ before, after }: ConsumerPair, old: StreamWithState, str
 /** Without the system account only the leader's state is known, and there is nothing to compare it with. */
 function missingFromReplicas(
   { stream: old }: Baseline,
-  earlier: Reading,
-  later: Reading,
+  earlier: StreamReading,
+  later: StreamReading,
 ): Omit<Shortfall, 'consumers'> | null {
   const source = sourceOf(reporting(later.stream), peersOf(old));
   if (source === undefined) return null;

@@ -71,7 +71,7 @@ export function scaling({ replicas }: StreamModel, size: number): PeerChange {
   return { kind: 'scale', kept: Math.min(replicas.length, size), size };
 }
 
-export interface FieldChange {
+export interface EditedField {
   /** As the servers name it. */
   readonly field: string;
   /** `null`: it is removed. */
@@ -82,7 +82,7 @@ export interface FieldChange {
  * What an edit does to the peers. For a new placement the servers choose all peers again, so none is
  * sure to stay. Removing a placement moves none.
  */
-export function editing(stream: StreamModel, changes: readonly FieldChange[], size: number): PeerChange {
+export function editing(stream: StreamModel, changes: readonly EditedField[], size: number): PeerChange {
   const [replicas, placement, retention] = ['num_replicas', 'placement', 'retention'].map((name) =>
     changes.find(({ field }) => field === name),
   );

@@ -51,12 +51,12 @@ function byPeerRemoval(model: ClusterModel, stream: StreamModel | undefined, pee
   return keysOf(consumersOf(model, stream.key).filter(isExposed));
 }
 
-/** The stream's consumers that have at most `most` replicas, all of them on these servers. */
-function confinedTo(model: ClusterModel, stream: StreamKey, servers: readonly ServerName[], most: number) {
+/** The stream's consumers that have at most `maxReplicas` replicas, all of them on these servers. */
+function confinedTo(model: ClusterModel, stream: StreamKey, servers: readonly ServerName[], maxReplicas: number) {
   return consumersOf(model, stream).filter(
     ({ replicas }) =>
       replicas.length > 0 &&
-      replicas.length <= most &&
+      replicas.length <= maxReplicas &&
       replicas.every(({ server }) => server !== null && servers.includes(server)),
   );
 }

@@ -20,8 +20,8 @@ import {
   storedBefore,
   sum,
   upTo,
-  type Bounds,
-  type ConsumerState,
+  type CountBounds,
+  type ConsumerInterest,
   type StoredMessages,
 } from './stored-messages';
 
@@ -29,7 +29,7 @@ import {
 const longestCleanUp = 100_000;
 
 /** Interest retention. `consumer`: `null` if it does not respond. */
-export function byDeletion(stored: StoredMessages, consumer: ConsumerState | null): Bounds {
+export function byDeletion(stored: StoredMessages, consumer: ConsumerInterest | null): CountBounds {
   const { messages, consumerCount, firstSeq, lastSeq } = stored;
   if (consumer === null) return upTo(messages);
   // With its last consumer, the stream is purged.
@@ -46,7 +46,7 @@ export function byDeletion(stored: StoredMessages, consumer: ConsumerState | nul
  * A reset acknowledges every message before `to`, including those that reached `max_deliver`. A work queue drops them
  * only at its next check.
  */
-export function byReset(stored: StoredMessages, consumer: ConsumerState, to: Count, isQueue: boolean): Bounds {
+export function byReset(stored: StoredMessages, consumer: ConsumerInterest, to: Count, isQueue: boolean): CountBounds {
   const { config, facts } = consumer;
   const before = storedBefore(stored, to);
   const passes = (position: Count) => compare(to, add(position, 1)) > 0;
@@ -65,7 +65,7 @@ export function byReset(stored: StoredMessages, consumer: ConsumerState, to: Cou
  * Interest retention. A stream without consumers can still hold messages, for example after a restore. Its first
  * consumer decides which of them stay.
  */
-export function byCreation({ messages, consumerCount }: StoredMessages, config: ConsumerConfig): Bounds {
+export function byCreation({ messages, consumerCount }: StoredMessages, config: ConsumerConfig): CountBounds {
   const keepsAll = config.deliverPolicy === 'all' && covers(filtersOf(config), everything) && !expires(config);
   return consumerCount > 0 || keepsAll ? none : upTo(messages);
 }
@@ -84,7 +84,7 @@ export function bySourcing(
   { messages, consumerCount }: StoredMessages,
   { source, version }: Sourcing,
   isQueue: boolean,
-): Bounds {
+): CountBounds {
   const isFaulty = version === null || (version.major === 2 && [11, 12].includes(version.minor));
   return isQueue || isFaulty || consumerCount === 0 || source.consumer !== null ? upTo(messages) : none;
 }
@@ -93,7 +93,7 @@ export function bySourcing(
 export type ConsumerCause = (stored: StoredMessages) => Count;
 
 export function consumerCauses(
-  consumer: ConsumerState,
+  consumer: ConsumerInterest,
   after: ConsumerConfig,
   isQueue: boolean,
 ): readonly ConsumerCause[] {
@@ -120,30 +120,30 @@ function expires({ durableName, inactiveThreshold }: ConsumerConfig): boolean {
 }
 
 /** The messages on the subjects that it gives up go, unless another consumer keeps them. */
-function byNarrowing(stored: StoredMessages, consumer: ConsumerState, after: readonly string[]): Count {
+function byNarrowing(stored: StoredMessages, consumer: ConsumerInterest, after: readonly string[]): Count {
   const before = filtersOf(consumer.config);
   const unkept = mostUnkept(stored, othersThan(consumer, stored), before);
   return [mostKeptBy(consumer, stored), unkept, mostOn(stored, before, after)].reduce(min);
 }
 
 /** A work queue takes the messages that are behind the consumer's position on its new subjects for acknowledged. */
-function byWidening(stored: StoredMessages, { config, facts }: ConsumerState, after: readonly string[]): Count {
+function byWidening(stored: StoredMessages, { config, facts }: ConsumerInterest, after: readonly string[]): Count {
   return min(storedBefore(stored, add(facts.delivered.streamSeq, 1)).atMost, mostOn(stored, after, filtersOf(config)));
 }
 
 /** Outstanding messages that have used up the new number of attempts are given up. */
-function byFewerAttempts(stored: StoredMessages, consumer: ConsumerState, after: ConsumerConfig): Count {
+function byFewerAttempts(stored: StoredMessages, consumer: ConsumerInterest, after: ConsumerConfig): Count {
   const { ackPending, redelivered } = consumer.facts;
   const exhausted = after.maxDeliver === 1 ? ackPending : min(ackPending, redelivered);
   return min(exhausted, mostUnkept(stored, othersThan(consumer, stored), filtersOf(consumer.config)));
 }
 
-function othersThan({ config }: ConsumerState, { consumers = [] }: StoredMessages): readonly ConsumerState[] {
+function othersThan({ config }: ConsumerInterest, { consumers = [] }: StoredMessages): readonly ConsumerInterest[] {
   return consumers.filter((other) => nameOfConsumer(other.config) !== nameOfConsumer(config));
 }
 
 /** How many of the messages that a consumer gives up are surely kept by no other. */
-function notKeptByOthers(stored: StoredMessages, consumer: ConsumerState, givenUp: Count): Count {
+function notKeptByOthers(stored: StoredMessages, consumer: ConsumerInterest, givenUp: Count): Count {
   const others = othersThan(consumer, stored);
   if (others.length !== stored.consumerCount - 1) return 0;
   const rivals = others.filter(({ config }) => overlaps(config, consumer.config));

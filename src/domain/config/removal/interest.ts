@@ -2,10 +2,17 @@
 import { add, compare, max, min, subtract, type Count } from '../../base/count';
 import { isSubset, overlapBetween } from '../../base/subjects';
 import { filtersOf, type ConsumerConfig } from '../consumer/fields';
-import { between, storedBefore, sum, type Bounds, type ConsumerState, type StoredMessages } from './stored-messages';
+import {
+  between,
+  storedBefore,
+  sum,
+  type CountBounds,
+  type ConsumerInterest,
+  type StoredMessages,
+} from './stored-messages';
 
 /** The messages that a consumer has yet to acknowledge. */
-export function unacknowledged({ facts }: ConsumerState): Count {
+export function unacknowledged({ facts }: ConsumerInterest): Count {
   return add(facts.pending, facts.ackPending);
 }
 
@@ -13,7 +20,7 @@ export function unacknowledged({ facts }: ConsumerState): Count {
  * The most messages that a consumer keeps after they have reached `max_deliver`. Its counters leave out those below its
  * ack floor.
  */
-export function mostExhausted(consumer: ConsumerState, stored: StoredMessages): Count {
+export function mostExhausted(consumer: ConsumerInterest, stored: StoredMessages): Count {
   const { config, facts } = consumer;
   if (attemptsOf(config) === Infinity) return facts.redelivered;
   const delivered = storedBefore(stored, add(facts.delivered.streamSeq, 1)).atMost;
@@ -21,7 +28,7 @@ export function mostExhausted(consumer: ConsumerState, stored: StoredMessages): 
 }
 
 /** One that starts with the last message of each subject keeps more than it has yet to deliver. */
-export function mostKeptBy(consumer: ConsumerState, stored: StoredMessages): Count {
+export function mostKeptBy(consumer: ConsumerInterest, stored: StoredMessages): Count {
   if (consumer.config.deliverPolicy === 'last_per_subject') return stored.messages;
   return min(add(unacknowledged(consumer), mostExhausted(consumer, stored)), stored.messages);
 }
@@ -39,7 +46,7 @@ export function mostOn(stored: StoredMessages, filters: readonly string[], excep
 }
 
 /** The most messages that none of these consumers keeps, among those on the subjects of `filters`. */
-export function mostUnkept(stored: StoredMessages, consumers: readonly ConsumerState[], filters: readonly string[]) {
+export function mostUnkept(stored: StoredMessages, consumers: readonly ConsumerInterest[], filters: readonly string[]) {
   // Unlike the counters, a position does not depend on the moment at which it was read.
   const byPosition = consumers
     .filter(({ config }) => covers(filtersOf(config), filters))
@@ -48,8 +55,8 @@ export function mostUnkept(stored: StoredMessages, consumers: readonly ConsumerS
 }
 
 /** Consumers whose filters do not overlap keep different messages, so their numbers add up. */
-function leastKept(consumers: readonly ConsumerState[]): Count {
-  const apart: ConsumerState[] = [];
+function leastKept(consumers: readonly ConsumerInterest[]): Count {
+  const apart: ConsumerInterest[] = [];
   for (const consumer of consumers.toSorted((a, b) => compare(unacknowledged(b), unacknowledged(a))))
     if (unacknowledged(consumer) !== 0 && !apart.some((one) => overlaps(one.config, consumer.config)))
       apart.push(consumer);
@@ -57,7 +64,7 @@ function leastKept(consumers: readonly ConsumerState[]): Count {
 }
 
 /** What a stream loses when it switches to Interest retention: the messages that no consumer keeps. */
-export function withoutInterest(stored: StoredMessages): Bounds {
+export function withoutInterest(stored: StoredMessages): CountBounds {
   const { consumers = [], consumerCount } = stored;
   const atMost = mostUnkept(stored, consumers, everything);
   // Each consumer is checked against its own subjects, so a message on no consumer's subjects can stay for a while.

@@ -6,14 +6,23 @@ import { millisecond } from '../schema/duration';
 import { hasFix } from '../schema/release';
 import type { StreamEdit } from '../stream/diff';
 import type { StreamConfig, StreamField } from '../stream/fields';
-import { between, exactly, none, storedBefore, sum, upTo, type Bounds, type StoredMessages } from './stored-messages';
+import {
+  between,
+  exactly,
+  none,
+  storedBefore,
+  sum,
+  upTo,
+  type CountBounds,
+  type StoredMessages,
+} from './stored-messages';
 
 /** A changed setting that can remove messages. */
 export interface Cause {
   readonly field: StreamField;
   /** It takes the oldest messages, so together with another that does, it removes only the larger number. */
   readonly takesOldest: boolean;
-  readonly count: (stored: StoredMessages) => Bounds;
+  readonly count: (stored: StoredMessages) => CountBounds;
 }
 
 /** Messages that reach a new age limit within this time count too: a plan is not sent the moment it is made (ms). */
@@ -90,11 +99,11 @@ function beyond(amount: Count, limit: Limit): Count {
   return isLimited(limit) ? max(subtract(amount, limit), 0) : 0;
 }
 
-function overBytes({ messages, bytes }: StoredMessages, limit: Limit): Bounds {
+function overBytes({ messages, bytes }: StoredMessages, limit: Limit): CountBounds {
   return between(1, min(messages, Math.ceil(approximate(beyond(bytes, limit)) / smallestMessage)));
 }
 
-function overPerSubject({ messages, subjectCount, bySubject }: StoredMessages, limit: Limit): Bounds {
+function overPerSubject({ messages, subjectCount, bySubject }: StoredMessages, limit: Limit): CountBounds {
   if (bySubject !== undefined) return exactly(sum([...bySubject.values()].map((own) => beyond(own, limit))));
   if (subjectCount === 0 || !isLimited(limit)) return upTo(beyond(messages, limit));
   // The fewest go if the messages are spread evenly, and the most if all subjects but one have a single message.
@@ -102,14 +111,14 @@ function overPerSubject({ messages, subjectCount, bySubject }: StoredMessages, l
   return between(subtract(messages, room), beyond(subtract(messages, subjectCount - 1), limit));
 }
 
-function tooOld(stored: StoredMessages, after: StreamConfig): Bounds {
+function tooOld(stored: StoredMessages, after: StreamConfig): CountBounds {
   const [now, soon] = ageCutoffs(after, stored).map((time) => storedBeforeTime(stored, time));
   if (now === undefined || soon === undefined) return upTo(stored.messages);
   // A message's own TTL can be "never".
   return between(after.allowMsgTtl ? 0 : now.atLeast, soon.atMost);
 }
 
-function storedBeforeTime(stored: StoredMessages, time: number): Bounds {
+function storedBeforeTime(stored: StoredMessages, time: number): CountBounds {
   const { messages, firstTime, lastTime, sequenceAt } = stored;
   if (firstTime === null || lastTime === null) return upTo(messages);
   if (firstTime >= time) return none;

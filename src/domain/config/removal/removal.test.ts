@@ -7,7 +7,7 @@ import { hour, minute, second } from '../schema/duration';
 import { streamConfig, type StreamConfig } from '../stream/fields';
 
 import { removalOf, removingFields, type ContentChange } from './removal';
-import type { ConsumerState, StoredMessages } from './stored-messages';
+import type { ConsumerInterest, StoredMessages } from './stored-messages';
 
 const stored: StoredMessages = {
   ...{ messages: 100, bytes: 5000, firstSeq: 1, lastSeq: 100, subjectCount: 4, consumerCount: 1 },
@@ -24,14 +24,14 @@ function boundsOf(change: ContentChange, known: Known) {
 }
 
 /** An unfiltered consumer that has acknowledged everything up to `floor`. */
-function consumer(name: string, floor: number, config: Partial<ConsumerConfig> = {}, facts = {}): ConsumerState {
+function consumer(name: string, floor: number, config: Partial<ConsumerConfig> = {}, facts = {}): ConsumerInterest {
   const at = { consumerSeq: floor, streamSeq: floor };
   return {
     config: consumerConfig({ durableName: name, ackPolicy: 'explicit', ...config }),
     facts: { delivered: at, ackFloor: at, ackPending: 0, pending: 100 - floor, redelivered: 0, ...facts },
   };
 }
-const listed = (...consumers: ConsumerState[]): Known => ({ consumers, consumerCount: consumers.length });
+const listed = (...consumers: ConsumerInterest[]): Known => ({ consumers, consumerCount: consumers.length });
 
 describe('an edit of a stream', () => {
   const edit = (after: Partial<StreamConfig>, before: Partial<StreamConfig> = {}, version = '2.15.3') =>
@@ -128,7 +128,7 @@ describe('a limit', () => {
 
 describe('a change to a consumer', () => {
   const own = consumer('A', 0);
-  const deletion = (one: ConsumerState | null, retention: string | null = 'interest') =>
+  const deletion = (one: ConsumerInterest | null, retention: string | null = 'interest') =>
     ({ kind: 'consumerDelete', retention, consumer: one }) as const;
   const reset = (to: number, one = own, retention = 'interest') =>
     ({ kind: 'consumerReset', retention, consumer: one, to }) as const;

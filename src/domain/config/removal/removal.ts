@@ -14,9 +14,9 @@ import {
   storedBefore,
   sum,
   upTo,
-  type Bounds,
-  type ConsumerState,
-  type SequenceRange,
+  type CountBounds,
+  type ConsumerInterest,
+  type StoredRange,
   type StoredMessages,
 } from './stored-messages';
 
@@ -28,9 +28,9 @@ export type ContentChange =
 type ConsumerChange =
   | ({ readonly kind: 'sourcing' } & Sourcing)
   | { readonly kind: 'consumerCreate'; readonly config: ConsumerConfig }
-  | { readonly kind: 'consumerUpdate'; readonly consumer: ConsumerState; readonly after: ConsumerConfig }
-  | { readonly kind: 'consumerDelete'; readonly consumer: ConsumerState | null }
-  | { readonly kind: 'consumerReset'; readonly consumer: ConsumerState; readonly to: Count };
+  | { readonly kind: 'consumerUpdate'; readonly consumer: ConsumerInterest; readonly after: ConsumerConfig }
+  | { readonly kind: 'consumerDelete'; readonly consumer: ConsumerInterest | null }
+  | { readonly kind: 'consumerReset'; readonly consumer: ConsumerInterest; readonly to: Count };
 
 export const uncounted: Removal = { atLeast: 0, atMost: null };
 
@@ -55,7 +55,7 @@ export interface Purge {
   readonly keep: Count | null;
 }
 
-export function removalByPurge(purge: Purge, stored: SequenceRange): Removal | undefined {
+export function removalByPurge(purge: Purge, stored: StoredRange): Removal | undefined {
   const { matching, isFiltered, upToSequence, keep } = purge;
   const all = isFiltered ? (matching === null ? upTo(stored.messages) : exactly(matching)) : exactly(stored.messages);
   if (keep !== null) return asRemoval(between(subtract(all.atLeast, keep), subtract(all.atMost, keep)));
@@ -66,7 +66,7 @@ export function removalByPurge(purge: Purge, stored: SequenceRange): Removal | u
 }
 
 /** `null`: whatever the stream holds, the change removes none of it. */
-function counterOf(change: ContentChange, reported?: string): ((stored: StoredMessages) => Bounds) | null {
+function counterOf(change: ContentChange, reported?: string): ((stored: StoredMessages) => CountBounds) | null {
   if (change.kind === 'streamUpdate') {
     const causes = causesOf(change);
     return causes.length === 0 ? null : (stored) => together(causes, stored);
@@ -98,7 +98,7 @@ function causesOf(edit: StreamEdit): readonly Cause[] {
   return [...(gainsInterest ? [retention] : []), ...limitCauses(edit)];
 }
 
-function together(causes: readonly Cause[], stored: StoredMessages): Bounds {
+function together(causes: readonly Cause[], stored: StoredMessages): CountBounds {
   const counted = causes.map(({ takesOldest, count }) => ({ takesOldest, ...count(stored) }));
   const oldest = counted.flatMap(({ takesOldest, atMost }) => (takesOldest ? [atMost] : [])).reduce(max, 0);
   const others = counted.flatMap(({ takesOldest, atMost }) => (takesOldest ? [] : [atMost]));

@@ -5,7 +5,7 @@ import type { ConsumerFacts } from '../consumer/info';
 import type { StoredData } from '../stream/stored-data';
 
 /** A consumer's settings and position, as its leader reports them. */
-export interface ConsumerState {
+export interface ConsumerInterest {
   readonly config: ConsumerConfig;
   readonly facts: Pick<ConsumerFacts, 'delivered' | 'ackFloor' | 'ackPending' | 'pending' | 'redelivered'>;
 }
@@ -18,30 +18,30 @@ export interface StoredMessages extends StoredData {
   readonly gaps?: readonly Count[];
   readonly bySubject?: ReadonlyMap<string, Count>;
   /** May be fewer than `consumerCount`. */
-  readonly consumers?: readonly ConsumerState[];
+  readonly consumers?: readonly ConsumerInterest[];
   /** For each time that was asked about, the first sequence stored at or after it. */
   readonly sequenceAt?: ReadonlyMap<number, Count>;
 }
 
-export type SequenceRange = Pick<StoredMessages, 'messages' | 'firstSeq' | 'lastSeq' | 'gaps'>;
+export type StoredRange = Pick<StoredMessages, 'messages' | 'firstSeq' | 'lastSeq' | 'gaps'>;
 
 /** A number of messages. Unlike a {@link Removal}, it can be none. */
-export interface Bounds {
+export interface CountBounds {
   readonly atLeast: Count;
   readonly atMost: Count;
 }
 
-export const exactly = (messages: Count): Bounds => ({ atLeast: messages, atMost: messages });
-export const upTo = (messages: Count): Bounds => between(0, messages);
+export const exactly = (messages: Count): CountBounds => ({ atLeast: messages, atMost: messages });
+export const upTo = (messages: Count): CountBounds => between(0, messages);
 export const none = exactly(0);
 
 /** Counters that were read at different times can contradict each other. The upper bound is the one to trust. */
-export function between(atLeast: Count, atMost: Count): Bounds {
+export function between(atLeast: Count, atMost: Count): CountBounds {
   const upper = max(atMost, 0);
   return { atLeast: min(max(atLeast, 0), upper), atMost: upper };
 }
 
-export function asRemoval(bounds: Bounds): Removal | undefined {
+export function asRemoval(bounds: CountBounds): Removal | undefined {
   return bounds.atMost === 0 ? undefined : bounds;
 }
 
@@ -49,12 +49,12 @@ export function sum(counts: Iterable<Count>): Count {
   return [...counts].reduce<Count>((total, one) => add(total, one), 0);
 }
 
-export function gapCount({ messages, firstSeq, lastSeq }: SequenceRange): Count {
+export function gapCount({ messages, firstSeq, lastSeq }: StoredRange): Count {
   return messages === 0 ? 0 : subtract(add(subtract(lastSeq, firstSeq), 1), messages);
 }
 
 /** The stored messages before a sequence. */
-export function storedBefore(stored: SequenceRange, sequence: Count): Bounds {
+export function storedBefore(stored: StoredRange, sequence: Count): CountBounds {
   const { messages, firstSeq, lastSeq, gaps } = stored;
   if (messages === 0 || compare(sequence, firstSeq) <= 0) return none;
   if (compare(sequence, lastSeq) > 0) return exactly(messages);

@@ -1,4 +1,4 @@
-import { CopyRisks, editing, type FieldChange } from '../../../domain/actions/preconditions/copy-risk';
+import { CopyRisks, editing, type EditedField } from '../../../domain/actions/preconditions/copy-risk';
 import type { StreamKey } from '../../../domain/base/ids';
 import { useServers } from '../../../state/cluster/use-rows';
 import { useStream } from '../../../state/cluster/use-streams';
@@ -7,7 +7,7 @@ import { useTranslation } from '../../../ui/translate';
 
 interface ExportRiskProps {
   readonly stream: StreamKey;
-  readonly changes: readonly FieldChange[];
+  readonly changes: readonly EditedField[];
   readonly replicas: number;
 }
 
