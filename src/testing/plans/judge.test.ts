@@ -226,6 +226,9 @@ describe('outcomes', () => {
 
   it('finds a false alarm', () => {
     expect(broken(move, { outcome: notVerified('dataMissing') })).toEqual(['falseAlarm']);
+    expect(broken(move, { outcome: notVerified('dataMissing'), position: { delivered: 0, ackPending: 0 } })).toEqual(
+      [],
+    );
   });
 
   it('finds a temporary setting that was left, and a change in the background that never ended', () => {

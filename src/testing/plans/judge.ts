@@ -23,12 +23,22 @@ export function judge(evidence: Evidence): PlanVerdict {
   const isAlarm = outcome?.kind === 'notVerified' && outcome.reason === 'dataMissing';
   const breaches: readonly Breach[] = [
     ...verdicts.filter((one) => typeof one !== 'string'),
-    ...(isAlarm && losses.length === 0 ? [{ rule: 'falseAlarm', text: 'nothing is missing' } as const] : []),
+    ...(isAlarm && losses.length === 0 && !deliversAgain(evidence)
+      ? [{ rule: 'falseAlarm', text: 'nothing is missing' } as const]
+      : []),
     // After a loss, the messages that are gone no longer show what the change removed.
     ...(losses.some(({ kind }) => kind === 'messages') ? [] : outOfBounds(evidence)),
     ...misconfigured(evidence),
   ];
   return { breaches, excuses: verdicts.filter((one) => typeof one === 'string') };
+}
+
+/** A consumer that starts again at its ack floor loses nothing, but an alarm about its position is true. */
+function deliversAgain({ before, after }: Evidence): boolean {
+  const [old = [], now = []] = [before, after].map(({ replicas }) => replicas.flatMap(({ consumers }) => consumers));
+  return now.some((one) =>
+    old.some((was) => was.name === one.name && was.ackPending > 0 && one.delivered < was.delivered),
+  );
 }
 
 /** Returns a breach, or the excuse. */

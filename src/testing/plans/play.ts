@@ -100,12 +100,14 @@ function once<T>(make: () => Promise<T>): () => Promise<T> {
 async function stage(world: PlanWorld, oracle: Oracle, one: PlanCase) {
   const application = new Application(world, one);
   await application.setUp(oracle);
+  // On 2.10, each replica of an interest stream removes exhausted messages in its own time.
+  const exhausted = one.readers.flatMap(({ fates }) => fates).filter((fate) => fate === 'exhausted').length;
   let last = '';
   const unchanged = async () => {
     const reading = await oracle.read(one.name);
     const isSame = last === JSON.stringify(reading);
     last = JSON.stringify(reading);
-    const isWhole = reading.replicas.filter(({ messages }) => messages >= reading.ids.length).length;
+    const isWhole = reading.replicas.filter(({ messages }) => messages >= reading.ids.length - exhausted).length;
     return isSame && reading.failure === undefined && isWhole === one.members.length ? reading : null;
   };
   const before = await waitFor(unchanged, { what: `${one.name} at rest` });

@@ -69,8 +69,9 @@ export function stateOf(
   isChanged: boolean,
 ): 'unwanted' | 'needed' | 'done' {
   const { case: scene, ledger, plan } = evidence;
-  // A stream on disk outlives such a consumer, and then drops what only that one needed.
-  if (moment === 'end' && scene.storage === 'file' && wasOnlyInKilledMemory(evidence, reader.name)) return 'unwanted';
+  // An interest stream on disk outlives such a consumer, and then drops what only that one needed.
+  const dropsUnwanted = scene.storage === 'file' && scene.retention !== 'workqueue';
+  if (moment === 'end' && dropsUnwanted && wasOnlyInKilledMemory(evidence, reader.name)) return 'unwanted';
   const wish = isChanged && reader === scene.readers[0] ? scene.wish : null;
   const change = wish?.kind === 'consumerUpdate' ? wish.change : {};
   const config = readerSettings(scene.name, reader);
