@@ -1,4 +1,9 @@
-import { judgeArrival, type Arrival, type IsRequested, type StreamReading } from '../../domain/actions/arrival/arrival';
+import {
+  judgeArrival,
+  type Arrival,
+  type IsRequested,
+  type ArrivalReading,
+} from '../../domain/actions/arrival/arrival';
 import type { Baseline } from '../../domain/actions/arrival/baseline';
 import { lossOfShortfall } from '../../domain/actions/arrival/shortfall-loss';
 import type { StreamKey } from '../../domain/base/ids';
@@ -19,7 +24,7 @@ export type DataVerdict = 'whole' | 'missing' | 'unknown';
 
 interface Doubt {
   readonly baseline: Baseline;
-  earlier?: StreamReading | undefined;
+  earlier?: ArrivalReading | undefined;
   /** Since when every comparison has shown a shortfall. */
   since: LocalMs | null;
 }

@@ -1,4 +1,4 @@
-import type { StreamReading } from '../../domain/actions/arrival/arrival';
+import type { ArrivalReading } from '../../domain/actions/arrival/arrival';
 import { consumersReadSince, streamsChangedBy, type Baseline } from '../../domain/actions/arrival/baseline';
 import type { Command, Plan } from '../../domain/actions/commands/command';
 import { leaderOf, peersOf } from '../../domain/actions/preconditions/group';
@@ -12,11 +12,11 @@ import type { PipelineDeps } from '../deps';
 export async function readStreams(
   deps: PipelineDeps,
   streams: readonly StreamModel[],
-): Promise<ReadonlyMap<StreamKey, StreamReading>> {
+): Promise<ReadonlyMap<StreamKey, ArrivalReading>> {
   const at = deps.clock.now();
   const answered = await readAccounts(deps, streams);
   const model = deps.model();
-  const readings = new Map<StreamKey, StreamReading>();
+  const readings = new Map<StreamKey, ArrivalReading>();
   if (model?.link !== 'live') return readings;
   const hasAnswered = (name: ServerName) => answered.has(name) || model.servers.get(name)?.isByLeaders === true;
   for (const { key } of streams) {

@@ -1,4 +1,4 @@
-import type { StreamReading } from '../../domain/actions/arrival/arrival';
+import type { ArrivalReading } from '../../domain/actions/arrival/arrival';
 import { isAtRest, isInSync } from '../../domain/actions/preconditions/group';
 import type { StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
@@ -30,7 +30,7 @@ export async function awaitSettled(
   return false;
 }
 
-function isSettled({ stream, consumers, listed }: StreamReading): boolean {
+function isSettled({ stream, consumers, listed }: ArrivalReading): boolean {
   if (!isAtRest(stream) || !stream.replicas.every(isInSync)) return false;
   return (listed ?? consumers).every(
     (consumer) =>

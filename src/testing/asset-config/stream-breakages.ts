@@ -36,7 +36,7 @@ export type StreamWarningRule =
   | 'startGivenTwice'
   | 'placementOnSilent'
   | 'placementUnknown'
-  | 'firstSeqIgnored';
+  | 'firstSeqRaised';
 
 const mirror = (random: Random) => ({ subjects: [], mirror: source({ name: random.pick(['GONE', 'ELSEWHERE']) }) });
 const from = (name: string) => source({ name });

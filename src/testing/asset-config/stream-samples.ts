@@ -80,7 +80,7 @@ export const streamSamples: Readonly<Record<StreamField, StreamSample>> = {
     edit: { mirrorDirect: false },
   },
   compression: { set: { compression: 's2' }, edit: { compression: 'none' } },
-  firstSeq: { set: { firstSeq: 77 }, edit: { firstSeq: 99 } },
+  firstSeq: { set: { firstSeq: 77 }, edit: { firstSeq: 55 } },
   persistMode: { set: { persistMode: 'async' }, edit: null },
   metadata: { set: { metadata: { team: 'orders', 'with space': 'ü' } }, edit: { metadata: {} } },
 };

@@ -5,7 +5,7 @@ import { serverMs } from '../../base/time';
 import type { StreamWithState } from '../../cluster/losses/compare';
 import type { ConsumerModel } from '../../cluster/model/cluster-model';
 import type { ReportedStreamConfig, StreamState } from '../../replies/jsz';
-import { judgeArrival, type IsRequested, type StreamReading } from './arrival';
+import { judgeArrival, type IsRequested, type ArrivalReading } from './arrival';
 
 const cluster = aCluster().withServers('n1', 'n2', 'n3', 'n4');
 const written = (sequence: number) => serverMs(at(sequence) + clockSkew);
@@ -26,7 +26,7 @@ interface Spec {
   readonly consumers?: readonly ConsumerModel[];
 }
 
-function reading({ replicas, config, consumers = [] }: Spec): StreamReading {
+function reading({ replicas, config, consumers = [] }: Spec): ArrivalReading {
   const on = Object.keys(replicas);
   const [row] = modelOf(cluster.withStream('S', on, { config: true }).poll(0), 200).streams.values();
   const stateOn = (server: string) => ({ ...row!.state!, ...replicas[server] });

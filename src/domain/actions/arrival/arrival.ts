@@ -20,7 +20,7 @@ import { peersOf } from '../preconditions/group';
 import type { Baseline } from './baseline';
 
 /** One read of a stream after the change. */
-export interface StreamReading {
+export interface ArrivalReading {
   readonly stream: StreamWithState;
   /** Those whose leaders have responded to this read. */
   readonly consumers: readonly ConsumerModel[];
@@ -48,8 +48,8 @@ export type IsRequested = (consumer: ConsumerModel | null) => boolean;
 
 export function judgeArrival(
   baseline: Baseline,
-  earlier: StreamReading,
-  later: StreamReading,
+  earlier: ArrivalReading,
+  later: ArrivalReading,
   isRequested: IsRequested,
 ): Arrival {
   const watched = baseline.consumers.filter((consumer) => isLasting(consumer) && !isRequested(consumer));
@@ -89,7 +89,7 @@ interface ConsumerPair {
 
 function missingFromStream(
   baseline: Baseline,
-  { stream, at }: StreamReading,
+  { stream, at }: ArrivalReading,
   consumers: readonly ConsumerPair[],
 ): Pick<Shortfall, 'kind' | 'messages'> | null {
   const old = baseline.stream.state;
@@ -124,8 +124,8 @@ function stillAwaited({ before, after }: ConsumerPair, old: StreamWithState, str
 /** Without the system account only the leader's state is known, and there is nothing to compare it with. */
 function missingFromReplicas(
   { stream: old }: Baseline,
-  earlier: StreamReading,
-  later: StreamReading,
+  earlier: ArrivalReading,
+  later: ArrivalReading,
 ): Omit<Shortfall, 'consumers'> | null {
   const source = sourceOf(reporting(later.stream), peersOf(old));
   if (source === undefined) return null;

@@ -4,7 +4,7 @@ import type { ConfigFields, ConfigOf, EditRule } from './field';
 /** How the server treats a change. */
 export type ChangeMark =
   | { readonly kind: 'free' }
-  /** The server rejects it or, for `noEffect`, accepts and ignores it. */
+  /** The server rejects it or, for `noEffect`, accepts it without renumbering any message. */
   | { readonly kind: 'cannotChange'; readonly why: ImmutableReason }
   /** The server accepts it, and it cannot be reversed. */
   | { readonly kind: 'cannotUndo'; readonly why: IrreversibleReason };

@@ -74,7 +74,7 @@ describe('a change that servers accept', () => {
     ['removing a mirror', mirror('A'), {}],
     ['an unchanged mirror', mirror('A'), mirror('A')],
     ['sealing', {}, { sealed: true }],
-    ['a first sequence, to no effect', {}, { firstSeq: 9 }],
+    ['a lower first sequence, to no effect', { firstSeq: 20 }, { firstSeq: 9 }],
     ['only replicas', {}, { replicas: 3 }],
     ['only placement', {}, { placement: { cluster: 'C1', tags: [], preferred: '' } }],
     [

@@ -26,7 +26,7 @@ export function checkEdit(config: StreamConfig, context: StreamContext, problems
   problems.when(consumers, 'maxConsumersChanged', 'maxConsumers');
   const republished = !supportsRelease(version, '2.10') && !deepEqual(config.republish, before.republish);
   problems.when(republished, 'republishChanged', 'republish');
-  problems.when(config.firstSeq !== before.firstSeq && config.firstSeq !== 0, 'firstSeqIgnored', 'firstSeq');
+  problems.when(config.firstSeq > before.firstSeq, 'firstSeqRaised', 'firstSeq');
   const moves = config.placement !== null && !deepEqual(config.placement, before.placement);
   problems.when(moves && config.replicas !== before.replicas, 'movedAndScaled', ['placement', 'replicas']);
   checkConsumers(config, edited, problems);

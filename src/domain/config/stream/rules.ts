@@ -128,7 +128,7 @@ export const streamRules = {
   republishChanged: serverError(10052),
   movedAndScaled: serverError(10123),
   consumersBeyondLimit: serverError(10069),
-  firstSeqIgnored: warningOnly,
+  firstSeqRaised: clientError,
 } satisfies RuleTable;
 
 export type StreamRule = keyof typeof streamRules;

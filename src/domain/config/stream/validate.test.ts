@@ -124,10 +124,9 @@ describe('warnings', () => {
     expect(rulesOf(tryOf({ name: 'TAKEN', subjects: ['taken.>', 'also.*.taken'] }))).toEqual(['sameStreamExists']);
   });
 
-  it('a first sequence after creation', () => {
-    expect(rulesOf(tryOf({ firstSeq: 9 }, streamConfig({ name: 'S', subjects: ['s.>'] })))).toEqual([
-      'firstSeqIgnored',
-    ]);
+  it('a higher first sequence after creation, which is refused because a restart would purge the stream', () => {
+    const problems = problemsOf(tryOf({ firstSeq: 9 }, streamConfig({ name: 'S', subjects: ['s.>'] })));
+    expect([problems.map(({ rule }) => rule), isRefused(problems)]).toEqual([['firstSeqRaised'], true]);
   });
 
   it('a name that a server accepts but the console cannot send', () => {

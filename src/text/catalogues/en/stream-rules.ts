@@ -140,5 +140,5 @@ export default {
   republishChanged: 'Changing the republish settings requires nats-server 2.10 or later.',
   movedAndScaled: 'Placement and replicas cannot be changed together. Change them one at a time.',
   consumersBeyondLimit: 'These consumers exceed the new limits: {{consumers}}.',
-  firstSeqIgnored: 'The first sequence has no effect on an existing stream.',
+  firstSeqRaised: 'The first sequence cannot be raised: a server would purge the stream when it next restarts.',
 } as const;

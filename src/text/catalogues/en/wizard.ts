@@ -139,7 +139,7 @@ export default {
     notWorkQueue: 'Cannot be changed on a work queue stream, or on servers older than 2.10.',
     onlyOn: 'Enabled, and cannot be disabled.',
     onlyRemoved: 'A mirror can only be set at creation. Removing it requires nats-server 2.12 or later.',
-    noEffect: 'Has no effect on an existing stream.',
+    noEffect: 'Can only be set when the stream is created.',
     sinceRelease: 'Changing this requires a newer server version.',
     whileUnbound: 'A pull consumer cannot be changed to a push consumer.',
     otherRequest: 'Cannot be edited here. Pause or resume the consumer instead.',

@@ -124,5 +124,5 @@ export default {
   republishChanged: '更改重新发布设置需要 nats-server 2.10 或更高版本。',
   movedAndScaled: '放置设置和副本数不能同时更改。请分两次更改。',
   consumersBeyondLimit: '以下消费者超过了新的限制：{{consumers}}。',
-  firstSeqIgnored: '首序列号对已有的流无效。',
+  firstSeqRaised: '不能提高首序列号：服务器下次重启时会清空该流。',
 } as const;

@@ -131,7 +131,7 @@ export default {
     notWorkQueue: '在工作队列流或低于 2.10 的服务器上无法更改。',
     onlyOn: '已启用，且无法关闭。',
     onlyRemoved: '镜像只能在创建时设置。移除镜像需要 nats-server 2.12 或更高版本。',
-    noEffect: '对已有的流无效。',
+    noEffect: '只能在创建流时设置。',
     sinceRelease: '更改此项需要更高的服务器版本。',
     whileUnbound: '拉取消费者无法改为推送消费者。',
     otherRequest: '无法在此编辑。请改用“暂停”或“恢复投递”。',
