@@ -40,6 +40,7 @@ const all: readonly StreamCase[] = [
 
 /** Rules that the console enforces although the server accepts the request, each with its reason. */
 const stricter: Readonly<Partial<Record<StreamProblem['rule'], string>>> = {
+  firstSeqRaised: 'the server purges the stream when it next restarts',
   filterInvalid:
     'the meta leader takes it; who is to hold the stream refuses it, on a busy machine now and then too late',
 };
