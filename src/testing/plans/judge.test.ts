@@ -198,6 +198,13 @@ describe('kills', () => {
     expect(broken(wish, { ...memory, kill: { ...crash, servers: ['n2'] } })).toEqual(['verifiedAfterLoss']);
   });
 
+  it('tells apart the one replica of three that a server of 2.11 forgets after an update', () => {
+    const replicas = [{ messages: 0, firstSeq: 0, lastSeq: 0 }, { server: 'n1' }, { server: 'n2' }];
+    const evidence = evidenceOf(edit({ description: 'new' }), { kill: crash, replicas });
+    expect(judge({ ...evidence, version: '2.11.17' }).breaches).toEqual([]);
+    expect(judge(evidence).breaches).toMatchObject([{ rule: 'verifiedAfterLoss' }]);
+  });
+
   it('does not let a move be verified after such a loss', () => {
     expect(broken(move, { ...emptied, scene: { storage: 'memory' } })).toEqual(['verifiedAfterLoss']);
   });

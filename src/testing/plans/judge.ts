@@ -1,7 +1,7 @@
 /** Compares what a plan named, and what its outcome claimed, with what happened on the servers. */
 import { keysOf, streamSettings, type Settings, type Wish } from './case';
 import { wasSent, type Evidence, type FoundLoss } from './evidence';
-import { holdersOf, reasonOfKill } from './kill-losses';
+import { holdersOf, reasonOfKill, wasOnlyInKilledMemory } from './kill-losses';
 import { goneMessages, listed, lossesIn } from './losses';
 import { isRemovedByChange } from './removal-rules';
 
@@ -23,7 +23,7 @@ export function judge(evidence: Evidence): PlanVerdict {
   const isAlarm = outcome?.kind === 'notVerified' && outcome.reason === 'dataMissing';
   const breaches: readonly Breach[] = [
     ...verdicts.filter((one) => typeof one !== 'string'),
-    ...(isAlarm && losses.length === 0 && !deliversAgain(evidence)
+    ...(isAlarm && losses.length === 0 && !hasOtherGround(evidence)
       ? [{ rule: 'falseAlarm', text: 'nothing is missing' } as const]
       : []),
     // After a loss, the messages that are gone no longer show what the change removed.
@@ -33,8 +33,14 @@ export function judge(evidence: Evidence): PlanVerdict {
   return { breaches, excuses: verdicts.filter((one) => typeof one === 'string') };
 }
 
-/** A consumer that starts again at its ack floor loses nothing, but an alarm about its position is true. */
-function deliversAgain({ before, after }: Evidence): boolean {
+/**
+ * An alarm is true without a lasting loss if the replicas differ by messages that nobody needs, or if a consumer started
+ * again, at its ack floor or with its server's memory.
+ */
+function hasOtherGround(evidence: Evidence): boolean {
+  const { before, after, case: scene } = evidence;
+  if (new Set(after.replicas.map(({ messages }) => messages)).size > 1) return true;
+  if (scene.readers.some(({ name }) => wasOnlyInKilledMemory(evidence, name))) return true;
   const [old = [], now = []] = [before, after].map(({ replicas }) => replicas.flatMap(({ consumers }) => consumers));
   return now.some((one) =>
     old.some((was) => was.name === one.name && was.ackPending > 0 && one.delivered < was.delivered),

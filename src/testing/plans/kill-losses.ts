@@ -1,6 +1,6 @@
 /** What a kill loses by itself, whatever Conclave does. Each reason is as narrow as the servers' guarantees. */
 import type { StreamScene, Wish } from './case';
-import type { Evidence, FoundLoss, Reading } from './evidence';
+import { wasSent, type Evidence, type FoundLoss, type Reading } from './evidence';
 
 export function reasonOfKill(evidence: Evidence, { kind, consumer, server }: FoundLoss): string | null {
   const { kill, case: scene, before } = evidence;
@@ -11,6 +11,8 @@ export function reasonOfKill(evidence: Evidence, { kind, consumer, server }: Fou
   const hasNewConsumers = widensInterest(scene.wish) || scene.readers.some(({ name }) => isInMemory(scene, name));
   if (kind === 'replica' && isOnKilled && scene.retention === 'interest' && hasNewConsumers)
     return 'a restarted replica of an interest stream did not know its consumers';
+  if (kind === 'replica' && isOnKilled && hasForgottenOneOfThree(evidence))
+    return 'a server of 2.11 forgot its replica of an updated R3 stream';
   if (consumer === null) return null;
   const killedCopies = holdersOf(before, consumer).filter((one) => kill.servers.includes(one));
   if (isInMemory(scene, consumer) && isOnKilled && killedCopies.length > 1)
@@ -36,6 +38,14 @@ function wasOnlyOnKilled({ kill, before, after }: Evidence, consumer: string | n
     const holders = holdersOf(reading, consumer);
     return holders.length > 0 && holders.every((server) => kill?.servers.includes(server));
   });
+}
+
+/** Plans name this fault only for a stream that cannot spare a replica. The other two are judged by themselves. */
+function hasForgottenOneOfThree(evidence: Evidence): boolean {
+  const { version, after, case: scene } = evidence;
+  const isUpdated = wasSent(evidence) && ['streamUpdate', 'streamScale', 'streamMove'].includes(scene.wish.kind);
+  const left = after.replicas.filter(({ lastSeq }) => lastSeq > 0);
+  return version.startsWith('2.11.') && isUpdated && after.replicas.length === 3 && left.length === 2;
 }
 
 function widensInterest(wish: Wish): boolean {

@@ -15,6 +15,7 @@ export function mayBeRemoved(evidence: Evidence, message: SentMessage, moment: H
 
 /** Whether the change itself removes a stored message, rather than traffic, time or the stream's present rules. */
 export function isRemovedByChange(evidence: Evidence, message: SentMessage): boolean {
+  if (isOverLimit(evidence, message, 'end', streamSettings(evidence.case))) return false;
   return mayBeRemoved(evidence, message, 'plan') && !byConfiguration(evidence, message, 'plan', false);
 }
 
