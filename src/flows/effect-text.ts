@@ -20,7 +20,11 @@ export function describeEffect(t: Translate, plan: Plan, nameOf: (account: strin
   return {
     ...rest,
     lost: [...describeSideEffect(t, plan), ...lost],
-    risk: [...describeLostPositions(t, [plan]), ...risk],
+    risk: [
+      ...describeLostPositions(t, [plan]),
+      ...(plan.mayThinNewReplica ? [t('moves:risk.newReplica')] : []),
+      ...risk,
+    ],
   };
 }
 

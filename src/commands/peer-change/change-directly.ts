@@ -5,7 +5,7 @@ import type { PipelineDeps } from '../deps';
 import { runCommand, verifyAgain, type Deliver } from '../run';
 import type { DataVerdict } from './compare-data';
 import { followCopies } from './follow-copies';
-import type { ChangeProgress } from './progress';
+import { stillRunning, type ChangeProgress } from './progress';
 import { prepareBaselines } from './reading';
 
 /**
@@ -13,6 +13,8 @@ import { prepareBaselines } from './reading';
  * long for the comparison, which then goes on without them (ms).
  */
 const rebuildTime: DurationMs = 15_000;
+/** A comparison has its result sooner, unless the stream has to come to rest again first (ms). */
+const comparisonTime: DurationMs = 45_000;
 
 /** Sends a change of peers as one request, and verifies it only once the streams' data has been compared. */
 export async function changeDirectly(
@@ -38,9 +40,9 @@ export async function changeDirectly(
   const stopTimer =
     kind === 'serverRemove' || kind === 'streamCancelMove'
       ? clock.after(rebuildTime, () => progress.tell(first))
-      : null;
+      : clock.after(comparisonTime, () => first.kind === 'verified' && progress.tell(stillRunning));
   const data = await followCopies(deps, baselines, progress, kind === 'streamUpdate' && plan.removes !== undefined);
-  stopTimer?.();
+  stopTimer();
   const peers =
     first.kind === 'notVerified' && data === 'whole' ? await verifyAgain(deps, plan, progress.isCalledOff) : first;
   return withData(peers.kind === 'verified' ? { ...peers, tookMs: clock.now() - at } : peers, data);

@@ -1,9 +1,10 @@
 import type { Baseline } from '../../domain/actions/arrival/baseline';
 import type { Outcome } from '../../domain/actions/commands/command';
-import { isAtRest, leaderOf } from '../../domain/actions/preconditions/group';
+import { isAtRest, leaderOf, peersOf } from '../../domain/actions/preconditions/group';
+import { forgetsUpdatedStreams } from '../../domain/actions/preconditions/min-versions';
 import type { StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
+import type { ClusterModel, ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isNotResponding } from '../../domain/cluster/model/presence';
 import { sleep } from '../../lib/waiting';
 import type { PipelineDeps } from '../deps';
@@ -16,6 +17,8 @@ const lookEvery: DurationMs = 500;
 const readEvery: DurationMs = 5000;
 /** An election or a reconnect is over sooner, so an obstacle that lasts this long is the outcome so far (ms). */
 const obstacleTime: DurationMs = 30_000;
+/** A server that has forgotten a stream in a crash still reports its replica, and deletes it 30 s after its start (ms). */
+const orphanTime: DurationMs = 40_000;
 /** After this long, a server that is down is not about to come back (ms). */
 const patience: DurationMs = 600_000;
 
@@ -51,10 +54,7 @@ async function awaitRest(
   let obstacle: Outcome | null = null;
   while (!isAbandoned() && clock.now() - copyingAt < patience) {
     const model = deps.model();
-    const resting = baselines.filter(({ stream: { key } }) => {
-      const stream = model?.streams.get(key);
-      return model?.link === 'live' && (stream === undefined || isAtRest(stream));
-    });
+    const resting = baselines.filter((baseline) => model?.link === 'live' && canBeCompared(model, baseline));
     if (resting.length > 0) return resting;
     const obstacles = streams.map(({ key }) => obstacleTo(model, key));
     if (obstacles.includes(null)) {
@@ -67,6 +67,20 @@ async function awaitRest(
     readAt = clock.now();
   }
   return null;
+}
+
+function canBeCompared(model: ClusterModel, { stream: { key }, at }: Baseline): boolean {
+  const stream = model.streams.get(key);
+  const mayDeleteIt = ({ version, upSince, isStartOutdated }: ServerModel) =>
+    forgetsUpdatedStreams(version) &&
+    (isStartOutdated ?? (upSince !== null && upSince > at && model.now - upSince < orphanTime));
+  if (stream === undefined) return true;
+  return (
+    isAtRest(stream) &&
+    !peersOf(stream)
+      .flatMap((name) => model.servers.get(name) ?? [])
+      .some(mayDeleteIt)
+  );
 }
 
 /** What keeps the stream from being copied, as the outcome so far. */

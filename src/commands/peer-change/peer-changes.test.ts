@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../domain/base/ids';
 import { realSettingsKey } from '../../domain/base/temporary-settings';
 import { commandSession, replyOf } from '../../testing/command-session';
-import type { ScriptedStream } from '../../testing/scripted-server/cluster';
+import { nodeOf, type ScriptedStream } from '../../testing/scripted-server/cluster';
 import { createCommands } from '../create-commands';
 
 const [domain, from] = [domainName(''), serverName('n3')];
@@ -29,6 +29,19 @@ describe('after a move', () => {
     answerWith(accepted, () => Object.assign(stream, { copies: ['n1', 'n2', 'n4'], ...afterwards }));
     expect(await run(await plan(move))).toMatchObject({ value: loss ? dataMissing : { kind: 'verified' } });
     expect(losses).toMatchObject(loss ? [{ code: 'lostInMove', held: { name: 'S' }, ...loss }] : []);
+  });
+
+  it('on 2.11, a server that has restarted meanwhile must have kept its replica for longer than it keeps orphans', async () => {
+    const { stream, cluster, answerWith, plan, run, clock } = await session();
+    Object.assign(cluster, { version: '2.11.17' });
+    await clock.advance(70_000);
+    answerWith(accepted, () => Object.assign(stream, { copies: ['n1', 'n2', 'n3', 'n4'], replicas: 3 }));
+    const planned = await plan(move);
+    clock.after(5000, () => Object.assign(nodeOf(cluster, 'n4'), { id: 'NAGAIN', started: clock.now() }));
+    clock.after(20_000, () => Object.assign(stream, { copies: ['n1', 'n2', 'n4'] }));
+    const outcome = await run(planned);
+    expect(outcome).toMatchObject({ value: { kind: 'verified' } });
+    expect(outcome.ok && outcome.value.kind === 'verified' && outcome.value.tookMs).toBeGreaterThan(40_000);
   });
 
   it('a copy that outlasts its action is compared when it ends', async () => {

@@ -85,6 +85,13 @@ describe('messages', () => {
     expect(broken(move, { scene: interest, replicas })).toEqual(['verifiedAfterLoss']);
   });
 
+  it('accepts a named risk to the new replica, but never as verified', () => {
+    const replicas = [{}, { server: 'n1', messages: 0, firstSeq: 11 }];
+    const named = { scene: interest, replicas, plan: { mayThinNewReplica: true } } as const;
+    expect(broken(move, named)).toEqual(['verifiedAfterLoss']);
+    expect(broken(move, { ...named, outcome: notVerified('dataMissing') })).toEqual([]);
+  });
+
   it('does not let a count cover other messages than those that the request names', () => {
     const wish: Wish = { kind: 'messageDelete', sequence: 10, erase: false };
     expect(broken(wish, { plan: removes(1, 1), left: range(1, 9) })).toEqual([]);

@@ -59,6 +59,8 @@ function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   }
   if (isStillCopying(evidence, loss)) return unfinishedCopy;
   const isVerified = outcome?.kind === 'verified';
+  const isOfNewReplica = loss.kind === 'replica' && loss.server !== undefined && !scene.members.includes(loss.server);
+  if (plan.mayThinNewReplica && isOfNewReplica && !isVerified) return 'the plan named the new replica';
   const isKillDuring = wasSent(evidence) && kill !== null && kill.at <= times.ended;
   // The other risks are also of a crash soon after the change. On 2.11 any change has that risk, but a plan names only one.
   const isBrief = risk === 'crashDuringScaling' && !evidence.version.startsWith('2.11.');

@@ -120,6 +120,12 @@ describe.each(['interest', 'workqueue'] as const)('a stream with %s retention', 
     );
   });
 
+  it('is thinned without a message whose acknowledgement is still outstanding', () => {
+    const waiting = (delivered: number, pending: number) => [{ ...reader(delivered, pending), ackPending: 1 }];
+    const after = { replicas: { n2: holding(101, 100, 0) }, consumers: waiting(100, 0) };
+    expect(judge({ ...before, consumers: waiting(1, 99) }, after)).toBe('thinned: 1 on n2');
+  });
+
   it('is thinned without messages that were published during the change, if its consumer takes all subjects', () => {
     const after = { replicas: { n2: holding(1, 160, 120) } };
     expect(judge(before, { ...after, consumers: [reader(0, 120)] })).toBe('thinned: 40 on n2');

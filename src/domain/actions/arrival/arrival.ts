@@ -112,13 +112,15 @@ function isDeletionUsual({ config, state }: StreamWithState, now: StreamWithStat
   return config?.retention === 'limits' && removedFrom(state) > 0 && now.state.messages !== 0;
 }
 
-/** The least number of messages that the consumer has yet to receive. */
+/** The least number of messages that the consumer has yet to receive, or to acknowledge. */
 function stillAwaited({ before, after }: ConsumerPair, old: StreamWithState, stream: StreamWithState): number {
   if (!deepEqual(before.config?.filterSubjects, after.config?.filterSubjects)) return 0;
   const wantsAll = before.config?.filterSubjects.length === 0 && before.config.deliverPolicy === 'all';
   const published = wantsAll ? approximate(subtract(stream.state.lastSeq, old.state.lastSeq)) : 0;
   const pending = Math.min(approximate(before.pending ?? 0), approximate(old.state.messages));
-  return pending + published - approximate(subtract(after.delivered.consumerSeq, before.delivered.consumerSeq));
+  const received = approximate(subtract(after.delivered.consumerSeq, before.delivered.consumerSeq));
+  const outstanding = Math.min(...[before.ackPending, after.ackPending, old.state.messages].map(approximate));
+  return Math.max(pending + published - received, outstanding);
 }
 
 /** Without the system account only the leader's state is known, and there is nothing to compare it with. */

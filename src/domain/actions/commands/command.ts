@@ -225,6 +225,8 @@ export interface Plan {
   readonly risk?: CrashRisk;
   /** The change is made safe by Limits retention meanwhile. Its request is then one of several, and must not be sent alone. */
   readonly detour?: true;
+  /** A new replica of this interest stream can miss messages that the others keep. Comparing them afterwards shows it. */
+  readonly mayThinNewReplica?: true;
   /** Set if the audit stream is required, and is not expected to store the entry. */
   readonly auditOutage?: AuditOutage;
 }

@@ -20,9 +20,8 @@ import {
   crashSafeMoveSince,
   durableMoveSince,
   emptyVoteIgnoredSince,
+  forgetsUpdatedStreams,
   interestCopyFaultSince,
-  updateForgottenSince,
-  updateKeptSince,
 } from './min-versions';
 
 /**
@@ -131,10 +130,10 @@ export class CopyRisks {
 
   /** It concerns every edit, so it is not assumed of a server whose version is unknown. */
   #ofUpdating({ domain, cluster }: StreamModel, { size }: PeerChange): CopyRisk | null {
-    const forgets = (version: string | null) =>
-      isAtLeast(version, updateForgottenSince) && !isAtLeast(version, updateKeptSince);
     const cannotSpareOne = cluster !== null && size === quorumOf(size);
-    return cannotSpareOne && [...(this.#versions.get(domain) ?? [])].some(forgets) ? 'crashAfterUpdate' : null;
+    return cannotSpareOne && [...(this.#versions.get(domain) ?? [])].some(forgetsUpdatedStreams)
+      ? 'crashAfterUpdate'
+      : null;
   }
 
   #ofCopying(
@@ -168,8 +167,10 @@ export function withCopyRisk(plan: Plan, model: ClusterModel, stream: StreamMode
   // No single command is safe to run by hand.
   if (risks.takesDetour(stream, change)) return { ...plan, detour: true, cli: '', olderCli: '' };
   const risk = stream.config === null && change.kind !== 'edit' ? 'configUnread' : risks.of(stream, change);
-  if (risk === null) return plan;
-  if (isCrashRisk(risk)) return { ...plan, risk };
+  const isCopied = stream.config?.retention === 'interest' && change.kept < change.size;
+  const named: Plan = isCopied ? { ...plan, mayThinNewReplica: true } : plan;
+  if (risk === null) return named;
+  if (isCrashRisk(risk)) return { ...named, risk };
   return { ...plan, permit: { kind: 'refused', reason: risk } };
 }
 

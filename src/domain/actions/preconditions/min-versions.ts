@@ -1,4 +1,4 @@
-import type { Version } from '../../base/version';
+import { isAtLeast, type Version } from '../../base/version';
 
 /**
  * The first version whose step-downs accept a preferred server; older ones reject it with an unrelated error or ignore
@@ -48,8 +48,12 @@ export const crashSafeMoveSince: Version = { major: 2, minor: 15, patch: 0, pre:
  * In these versions, a server that crashes after any update of a stream, before its next meta snapshot, forgets the
  * stream and deletes its replica. It was seen on 2.11.17 and not on 2.10.27; the code that causes it is gone in 2.12.3.
  */
-export const updateForgottenSince: Version = { major: 2, minor: 11, patch: 0, pre: '' };
-export const updateKeptSince: Version = { major: 2, minor: 12, patch: 3, pre: '' };
+const updateForgottenSince: Version = { major: 2, minor: 11, patch: 0, pre: '' };
+const updateKeptSince: Version = { major: 2, minor: 12, patch: 3, pre: '' };
+
+export function forgetsUpdatedStreams(version: string | null): boolean {
+  return isAtLeast(version, updateForgottenSince) && !isAtLeast(version, updateKeptSince);
+}
 
 /**
  * From this version on, including its pre-releases, a new replica of an interest stream can run without the stream's

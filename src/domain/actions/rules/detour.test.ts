@@ -68,6 +68,12 @@ it('a plan with a detour gives no command to run by hand, and the servers may no
   expect(way(model, { kind: 'serverEvacuate', domain, server: n1 })).toBe('refused: interestAtRisk');
 });
 
+it('a plan that copies an interest stream without a detour says that the new replica can miss messages', () => {
+  const names = (config: Partial<ReportedStreamConfig>) =>
+    planOf(cluster('2.14.10', config, ['n1', 'n2'])).mayThinNewReplica;
+  expect([names(interest), names({})]).toEqual([true, undefined]);
+});
+
 it('scaling up takes a detour also if the replicas that stay are a quorum, and does without if it cannot', () => {
   const takesDetour = (config: Partial<ReportedStreamConfig>, size: number) => {
     const { servers, accounts, streams } = cluster('2.15.3', config, ['n1', 'n2']);

@@ -28,6 +28,8 @@ export default {
     leftOut_other: '{{count}} streams are left out, because moving them could lose messages',
     anyTool:
       'Another tool can lose messages with this change, because the fault is in the servers. A command or file from here does not avoid it.',
+    newReplica:
+      'With Interest retention, a new replica can miss messages that the others keep, above all if a server crashes meanwhile. Conclave compares the replicas afterwards.',
     crashDuringMove:
       'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move, or its new server in the minute after it, even with an intact disk.',
     crashDuringScaling:

@@ -21,6 +21,8 @@ export default {
     refused: '此更改可能丢失消息',
     leftOut_other: '{{count}} 个流不参与，因为迁移可能丢失消息',
     anyTool: '缺陷在服务器中，因此用其他工具执行此更改可能丢失消息。此处的命令或文件无法避免该缺陷。',
+    newReplica:
+      '保留策略为 Interest 时，新副本可能缺少其他副本保有的消息，尤其是在此期间有服务器崩溃时。Conclave 会在事后比较各副本。',
     crashDuringMove:
       '在 nats-server 2.15 之前，若 R1 流所在的服务器在迁移期间崩溃，或新服务器在迁移后一分钟内崩溃，即使磁盘完好，该流也可能丢失全部消息。',
     crashDuringScaling:
