@@ -6,7 +6,7 @@ import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/findi
 import type { FindingIntent } from '../../domain/cluster/diagnosis/intent';
 import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
 import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
-import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
+import { knownFaultCodes, serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
 import { formatBytes, formatDuration, formatShare, unknownText } from '../format';
 import { literal, shorten } from '../literal';
 import { formatList, formatMoment, withLabel } from '../locale';
@@ -98,6 +98,10 @@ function messageOf({ code, values }: Pick<Finding, 'code' | 'values'>, part: key
     return 'findings-replicas:lostInMove.consumers';
   if (part === 'evidence' && (code === 'metaNoQuorum' || code === 'metaOneShort') && isEmptyList(values['servers']))
     return 'findings-meta:missingUnnamed';
+  if (isIn(knownFaultCodes, code))
+    return part === 'title' || part === 'steps'
+      ? `findings-servers:knownFault.${part}`
+      : `findings-servers:${code}.${part}`;
   if (isIn(serverCodes, code)) return `findings-servers:${code}.${part}`;
   if (isIn(expectedCodes, code)) return `findings-expected:${code}.${part}`;
   if (isIn(metaCodes, code)) return `findings-meta:${code}.${part}`;

@@ -78,7 +78,7 @@ export default {
   subscriptionsLimited: {
     title: 'A limit on subscriptions keeps advisories from Conclave',
     evidence:
-      'The server answered “maximum subscriptions exceeded”. To leave room for requests, Conclave has given up: {{givenUp}}.',
+      'The server responded with “maximum subscriptions exceeded”. To leave room for requests, Conclave has given up: {{givenUp}}.',
     risk: 'Changes show only with the next poll, and the timeline and the lists of failed messages are incomplete. Below 4 subscriptions, reading objects and making backups may fail too.',
     steps:
       'Allow Conclave’s user 20 subscriptions, or a system user 30: max_subscriptions in the account’s limits, or subs in the JWT of the account or the user.\nAllow it to subscribe to _INBOX.>, not only to _INBOX.*, so that all requests share one subscription.\nThen sign in again, or restart the Conclave service.',

@@ -1,10 +1,3 @@
-const knownFault = {
-  title_one: '{{subject}} runs a version with a known fault',
-  title_other: '{{subject}} run versions with a known fault',
-  steps:
-    'Back up the streams that matter.\nRead the upgrade notes, then upgrade to the latest patch of a supported release with the Rolling restart page.',
-} as const;
-
 /** The texts of findings: see `describeFinding`. Each line of `steps` is a step. */
 export default {
   serverSilent: {
@@ -250,27 +243,29 @@ export default {
       'Compare the configuration files of the two servers.\nCorrect the wrong one and reload it. Most jetstream settings need a restart.',
     avoid: 'Do not restart more than one server at a time.',
   },
+  knownFault: {
+    title_one: '{{subject}} runs a version with a known fault',
+    title_other: '{{subject}} run versions with a known fault',
+    steps:
+      'Back up the streams that matter.\nRead the upgrade notes, then upgrade to the latest patch of a supported release with the Rolling restart page.',
+  },
   versionLosesAssets: {
-    ...knownFault,
     evidence: '{{server}} runs {{version}}, which can lose streams or consumers. This is fixed in {{fixed}}.',
     risk: 'A crash or a stream update can make them disappear.',
     avoid: 'Do not upgrade more than one server at a time.',
   },
   versionLosesMessages: {
-    ...knownFault,
     evidence: '{{server}} runs {{version}}, which can lose stored messages. This is fixed in {{fixed}}.',
     risk: 'In rare cases, a crash, a long pause or the compaction of files loses acknowledged messages.',
     avoid: 'Do not upgrade more than one server at a time.',
   },
   versionSkipsMessages: {
-    ...knownFault,
     evidence:
       '{{server}} runs {{version}}, in which its consumers with the ack policy “all” can skip messages. This is fixed in {{fixed}}.',
     risk: 'When a message that awaits its ack is removed, all earlier ones count as acknowledged and are never redelivered.',
     avoid: 'Do not delete single messages or purge subjects while such a consumer has outstanding acks.',
   },
   versionPurgesStream: {
-    ...knownFault,
     evidence:
       '{{server}} runs {{version}}, which can purge its streams with Interest retention. This is fixed in {{fixed}}.',
     risk: 'In rare cases, a consumer that is deleted just after it has started makes the server remove all messages of its stream, also those that other consumers still need.',
@@ -278,7 +273,6 @@ export default {
       'Do not use short-lived consumers on such a stream, or delete a consumer just after its creation or a restart.',
   },
   versionDiverges: {
-    ...knownFault,
     evidence: '{{server}} runs {{version}}, in which replicas can come to differ. This is fixed in {{fixed}}.',
     risk: 'In rare cases, replicas hold different contents after a server has been away or a peer was removed.',
     avoid: 'Do not upgrade more than one server at a time.',

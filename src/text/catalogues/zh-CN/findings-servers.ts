@@ -221,39 +221,33 @@ export default {
     steps: '请比较这两台服务器的配置文件。\n请更正有误的一份并重新加载。多数 jetstream 设置需要重启。',
     avoid: '不要同时重启多台服务器。',
   },
-  versionLosesAssets: {
+  knownFault: {
     title_other: '{{subject}} 运行的版本存在已知缺陷',
+    steps: '请备份重要的流。\n请阅读升级说明，然后通过“滚动重启”页面升级到受支持版本的最新补丁。',
+  },
+  versionLosesAssets: {
     evidence: '{{server}} 运行 {{version}}，该版本可能丢失流或消费者。已在 {{fixed}} 中修复。',
     risk: '崩溃或更新流可能导致它们消失。',
-    steps: '请备份重要的流。\n请阅读升级说明，然后通过“滚动重启”页面升级到受支持版本的最新补丁。',
     avoid: '不要同时升级多台服务器。',
   },
   versionLosesMessages: {
-    title_other: '{{subject}} 运行的版本存在已知缺陷',
     evidence: '{{server}} 运行 {{version}}，该版本可能丢失已存储的消息。已在 {{fixed}} 中修复。',
     risk: '在少数情况下，崩溃、长时间停顿或文件压实会丢失已确认的消息。',
-    steps: '请备份重要的流。\n请阅读升级说明，然后通过“滚动重启”页面升级到受支持版本的最新补丁。',
     avoid: '不要同时升级多台服务器。',
   },
   versionSkipsMessages: {
-    title_other: '{{subject}} 运行的版本存在已知缺陷',
     evidence: '{{server}} 运行 {{version}}，其上确认策略为“all”的消费者可能跳过消息。已在 {{fixed}} 中修复。',
     risk: '待确认的消息被删除时，更早的消息都会被视为已确认，不再重新投递。',
-    steps: '请备份重要的流。\n请阅读升级说明，然后通过“滚动重启”页面升级到受支持版本的最新补丁。',
     avoid: '此类消费者有待确认消息时，不要删除单条消息或按主题清除。',
   },
   versionPurgesStream: {
-    title_other: '{{subject}} 运行的版本存在已知缺陷',
     evidence: '{{server}} 运行 {{version}}，该版本可能清空其上采用 Interest 保留策略的流。已在 {{fixed}} 中修复。',
     risk: '在少数情况下，消费者刚启动就被删除，会使服务器删除该流的全部消息，包括其他消费者仍然需要的消息。',
-    steps: '请备份重要的流。\n请阅读升级说明，然后通过“滚动重启”页面升级到受支持版本的最新补丁。',
     avoid: '不要在此类流上使用短时存在的消费者，也不要在消费者刚创建或服务器刚重启后删除消费者。',
   },
   versionDiverges: {
-    title_other: '{{subject}} 运行的版本存在已知缺陷',
     evidence: '{{server}} 运行 {{version}}，该版本的副本可能出现不一致。已在 {{fixed}} 中修复。',
     risk: '在少数情况下，服务器离开一段时间或对等节点被移除后，各副本的内容会不同。',
-    steps: '请备份重要的流。\n请阅读升级说明，然后通过“滚动重启”页面升级到受支持版本的最新补丁。',
     avoid: '不要同时升级多台服务器。',
   },
   lazySync: {

@@ -16,7 +16,11 @@ const stream = (name: string): FindingSubject => ({ kind: 'stream', stream: keyO
 const meta: FindingSubject = { kind: 'meta', domain, name: 'hub' };
 
 /** The steps that apply, in English. */
-function stepsOf(code: FindingCode & keyof typeof texts, values: Finding['values'], ...subjects: Finding['subjects']) {
+function stepsOf(
+  code: Exclude<FindingCode & keyof typeof texts, `version${string}`>,
+  values: Finding['values'],
+  ...subjects: Finding['subjects']
+) {
   const times = { firstSeen: localMs(0), lastSeen: localMs(0) };
   const rest = { id: code, severity: 'P1', count: subjects.length, causedBy: [], phase: 'open', ...times } as const;
   const guide = repairGuides[code]?.({ code, values, subjects, ...rest }) ?? [];

@@ -1,3 +1,12 @@
+/** Versions of nats-server with a fault that can lose data. */
+export const knownFaultCodes = [
+  'versionLosesAssets',
+  'versionLosesMessages',
+  'versionSkipsMessages',
+  'versionPurgesStream',
+  'versionDiverges',
+] as const;
+
 export const serverCodes = [
   'serverSilent',
   'serverAbsent',
@@ -28,10 +37,6 @@ export const serverCodes = [
   'clocksApart',
   'versionsDiffer',
   'settingsDiffer',
-  'versionLosesAssets',
-  'versionLosesMessages',
-  'versionDiverges',
-  'versionSkipsMessages',
-  'versionPurgesStream',
+  ...knownFaultCodes,
   'lazySync',
 ] as const;
