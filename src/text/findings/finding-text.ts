@@ -6,7 +6,7 @@ import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/findi
 import type { FindingIntent } from '../../domain/cluster/diagnosis/intent';
 import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
 import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
-import { knownFaultCodes, serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
+import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
 import { formatBytes, formatDuration, formatShare, unknownText } from '../format';
 import { literal, shorten } from '../literal';
 import { formatList, formatMoment, withLabel } from '../locale';
@@ -89,6 +89,15 @@ function textOf(t: Translate, finding: Described, part: keyof FindingText, noun?
   const subjects = { subject, theAccount, TheAccount: asSentence(theAccount) };
   return t(messageOf(finding, part), { ...Object.fromEntries(formatted), ...subjects, count });
 }
+
+/** These share their title and their steps. */
+const knownFaultCodes = [
+  'versionLosesAssets',
+  'versionLosesMessages',
+  'versionSkipsMessages',
+  'versionPurgesStream',
+  'versionDiverges',
+] as const;
 
 function messageOf({ code, values }: Pick<Finding, 'code' | 'values'>, part: keyof FindingText): MessageKey {
   if ((code === 'storageFull' || code === 'memoryStoreFull') && 'isRejecting' in values && part === 'title')

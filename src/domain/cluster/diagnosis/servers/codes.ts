@@ -1,12 +1,3 @@
-/** Versions of nats-server with a fault that can lose data. */
-export const knownFaultCodes = [
-  'versionLosesAssets',
-  'versionLosesMessages',
-  'versionSkipsMessages',
-  'versionPurgesStream',
-  'versionDiverges',
-] as const;
-
 export const serverCodes = [
   'serverSilent',
   'serverAbsent',
@@ -37,6 +28,10 @@ export const serverCodes = [
   'clocksApart',
   'versionsDiffer',
   'settingsDiffer',
-  ...knownFaultCodes,
+  'versionLosesAssets',
+  'versionLosesMessages',
+  'versionDiverges',
+  'versionSkipsMessages',
+  'versionPurgesStream',
   'lazySync',
 ] as const;
