@@ -11,14 +11,14 @@ import { literal } from '../../text/literal';
 import { joinSentences } from '../../text/locale';
 import { Button } from '../../ui/button';
 import { Dialog } from '../../ui/dialog';
-import { Select, TextField } from '../../ui/field';
+import { Select } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { StreamsOnDetour } from '../copy-risk-notices';
 import { GuardedButton } from '../guard/guarded-button';
 import { ReplaceInstead } from '../replacement/replace-instead';
 import { RunNotice } from '../run-notice';
-import { isTypedAs } from '../typed-confirmation';
+import { useTypedName } from '../use-typed-name';
 import { VerifyFirst } from '../verification/verify-first';
 import { LeftOut, StreamSteps } from './bulk-rows';
 import { describeBulk, detailOf, nameStreams } from './bulk-text';
@@ -45,7 +45,6 @@ const sizes = Array.from({ length: maxStreamReplicas }, (_, at) => ({
 export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogProps) {
   const { t } = useTranslation();
   const [order, setOrder] = useState<BulkOrder>({ action: initial, streams });
-  const [typed, setTyped] = useState('');
   const { id, run, start, stop, reset } = useSequence();
   const { action } = order;
   const planned = useBulkPlans(order);
@@ -75,10 +74,10 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
   );
   const wanted = bulkConfirmation(action, count);
   const isReady = run === null && isPlanned && count > 0;
-  const toType = t('actions:type', { text: literal(wanted ?? '') });
+  const typed = useTypedName(wanted ?? '');
   const planAgain = (change: Partial<BulkOrder>) => {
     reset();
-    setTyped('');
+    typed.clear();
     setOrder({ ...order, ...change });
   };
   return (
@@ -97,7 +96,7 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
           {isReady && (
             <GuardedButton
               look={wanted === null ? 'primary' : 'danger'}
-              refused={wanted === null || isTypedAs(typed, wanted) ? undefined : toType}
+              refused={wanted === null ? undefined : typed.refused}
               isDestructive={wanted !== null}
               question={() => ({
                 action: action.kind,
@@ -153,15 +152,7 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
           <StreamsOnDetour streams={allowed.flatMap(({ stream, plan: { detour } }) => (detour ? [stream] : []))} />
         )}
         {isReady && <VerifyFirst plans={allowed.map(({ plan }) => plan)} />}
-        {isReady && wanted !== null && (
-          <TextField
-            label={t('actions:confirmation')}
-            hint={toType}
-            mono
-            value={typed}
-            onChange={(event) => setTyped(event.target.value)}
-          />
-        )}
+        {isReady && wanted !== null && typed.field}
         {run?.ended === false && !run.trouble && (
           <p role="status">{t('bulk:running', { done: done.size, of: count })}</p>
         )}

@@ -9,7 +9,7 @@ import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { GuardedButton } from '../guard/guarded-button';
 import { describeQueryFailure } from './failure-text';
-import { useTypedName } from './use-typed-name';
+import { useTypedName } from '../use-typed-name';
 
 export interface ConfirmDialogProps {
   readonly title: string;

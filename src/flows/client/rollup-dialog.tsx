@@ -20,7 +20,7 @@ import { AckAllNotice } from '../ack-all-notice';
 import { GuardedButton } from '../guard/guarded-button';
 import { useQuestion } from '../guard/questions';
 import { describeQueryFailure } from './failure-text';
-import { useTypedName } from './use-typed-name';
+import { useTypedName } from '../use-typed-name';
 
 const recountEvery: DurationMs = 3000;
 

@@ -15,7 +15,7 @@ import { useTranslation } from '../../ui/translate';
 import { GuardedButton } from '../guard/guarded-button';
 import { named, useQuestion } from '../guard/questions';
 import { NewVersionNotice } from '../new-version-notice';
-import { useTypedName } from './use-typed-name';
+import { useTypedName } from '../use-typed-name';
 
 export interface UploadDialogProps {
   readonly stream: StreamKey;

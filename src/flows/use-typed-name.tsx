@@ -1,16 +1,17 @@
 import { useState } from 'react';
-import { literal } from '../../text/literal';
-import { TextField } from '../../ui/field';
-import { useTranslation } from '../../ui/translate';
-import { isTypedAs } from '../typed-confirmation';
+import { literal } from '../text/literal';
+import { TextField } from '../ui/field';
+import { useTranslation } from '../ui/translate';
+import { isTypedAs } from './typed-confirmation';
 
-/** The field in which a purge is confirmed by typing a name, and why its button is refused until then. */
+/** The field in which a removal is confirmed by typing a name, and why its button is refused until then. */
 export function useTypedName(name: string) {
   const { t } = useTranslation();
   const [typed, setTyped] = useState('');
   const hint = t('actions:type', { text: literal(name) });
   return {
     refused: isTypedAs(typed, name) ? undefined : hint,
+    clear: () => setTyped(''),
     field: (
       <TextField
         label={t('actions:confirmation')}
