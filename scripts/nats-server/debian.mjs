@@ -99,7 +99,9 @@ async function update(options) {
  */
 function acceptStale(pin, file, architecture, say) {
   if (hasHash(file, pin.sha256[architecture])) {
-    say(`the index of ${pin.suite} is past its validity date; the package has the pinned SHA-256`);
+    say(
+      `Debian's package list for ${pin.suite} has expired, so nats-server was checked against its pinned SHA-256 instead`,
+    );
   } else if (process.env['CONCLAVE_ALLOW_STALE_INDEX'] === '1') {
     say(`the index of ${pin.suite} is past its validity date; taken because CONCLAVE_ALLOW_STALE_INDEX=1`);
   } else {
