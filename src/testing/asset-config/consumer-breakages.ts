@@ -20,7 +20,7 @@ export type UnreachableConsumerRule =
   | 'ackPendingBeyondServer'
   | 'requestBatchBeyondServer';
 
-/** Warnings: the server accepts the request. */
+/** The server accepts the request: warnings, and what only Conclave refuses. */
 export type ConsumerWarningRule =
   | 'sameConsumerExists'
   | 'metadataReserved'
@@ -30,7 +30,8 @@ export type ConsumerWarningRule =
   | 'filterMatchesNothing'
   | 'workQueueFilterShared'
   | 'deliverSubjectMoves'
-  | 'pauseNotByEdit';
+  | 'pauseNotByEdit'
+  | 'filterChangeLosesMessages';
 
 const edit = (
   good: ConsumerConfig,

@@ -55,6 +55,7 @@ const refusedLater: readonly ConsumerProblem['rule'][] = [
  * applied.
  */
 function isStricter({ rule, fields }: ConsumerProblem, line: Line): boolean {
+  if (rule === 'filterChangeLosesMessages') return true;
   if (!isAtLeast(line, 2, 12) && refusedLater.includes(rule)) return true;
   return !isAtLeast(line, 2, 14) && rule === 'fieldChanged' && fields.join() === 'memoryStorage';
 }

@@ -159,3 +159,22 @@ describe('changing a filter on a work queue', () => {
     expect(move({}, { description: 'x' })).toEqual([]);
   });
 });
+
+describe('a new filter on a stream with Interest retention', () => {
+  const rulesOn = (version: string, replicas: number, after: Given = { filterSubjects: ['s.a', 's.b'] }) =>
+    report({ filterSubject: 's.a' }, after, {
+      version: parseVersion(version),
+      stream: { ...stream, retention: 'interest', replicas },
+    });
+
+  it.each(['2.10.15', '2.10.27', '2.11.11', '2.12.3'])('is refused on %s, where followers forget it', (version) => {
+    expect(rulesOn(version, 2)).toEqual(['filterChangeLosesMessages filterSubjects']);
+    expect(rulesOn(version, 3, {})).toEqual(['filterChangeLosesMessages filterSubject']);
+    expect(rulesOn(version, 1)).toEqual([]);
+    expect(rulesOn(version, 3, { filterSubjects: ['s.a'], description: 'x' })).toEqual([]);
+  });
+
+  it.each(['2.10.14', '2.11.12', '2.12.4', '2.14.0'])('is accepted on %s', (version) => {
+    expect(rulesOn(version, 3)).toEqual([]);
+  });
+});

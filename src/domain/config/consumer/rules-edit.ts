@@ -1,7 +1,9 @@
+import { deepEqual } from '../../base/equality';
 import { canonicalTime } from '../schema/canonical-time';
+import { hasFix } from '../schema/release';
 import type { ConsumerContext } from './context';
 import { effectiveConsumer } from './effective';
-import { isPush, type ConsumerConfig } from './fields';
+import { filtersOf, isPush, type ConsumerConfig } from './fields';
 import type { ConsumerProblemCollector } from './rules';
 
 /**
@@ -37,4 +39,17 @@ export function checkEdit(config: ConsumerConfig, context: ConsumerContext, prob
     problems.add(exchanged ? 'pushAndPullExchanged' : 'deliverSubjectMoves', 'deliverSubject');
   }
   problems.when(config.pauseUntil !== before.pauseUntil, 'pauseNotByEdit', 'pauseUntil');
+  const isRefiltered = !deepEqual(filtersOf(config).toSorted(), filtersOf(before).toSorted());
+  const filterField = config.filterSubjects.length > 0 ? 'filterSubjects' : 'filterSubject';
+  problems.when(isRefiltered && followersForgetFilters(context), 'filterChangeLosesMessages', filterField);
+}
+
+/**
+ * From 2.10.15 until these fixes, a consumer's followers drop its old filters and do not take up the new ones. Their
+ * replicas of an interest stream then discard the consumer's new messages, although the publisher gets an ack.
+ * https://github.com/nats-io/nats-server/blob/v2.10.27/server/stream.go#L5422
+ */
+function followersForgetFilters({ stream, version }: ConsumerContext): boolean {
+  const isFaulty = hasFix(version, [10, 15]) && !hasFix(version, [11, 12], [12, 4]);
+  return isFaulty && stream.retention === 'interest' && stream.replicas > 1;
 }

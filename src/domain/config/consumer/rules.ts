@@ -94,6 +94,7 @@ export const consumerRules = {
   pushAndPullExchanged: serverError(10012),
   deliverSubjectMoves: warningOnly,
   pauseNotByEdit: warningOnly,
+  filterChangeLosesMessages: clientError,
 } satisfies RuleTable;
 
 export type ConsumerRule = keyof typeof consumerRules;

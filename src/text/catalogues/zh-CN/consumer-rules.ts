@@ -83,4 +83,6 @@ export default {
   pushAndPullExchanged: '消费者无法在推送和拉取之间切换。',
   deliverSubjectMoves: '仅当当前投递主题没有订阅者时，服务器才接受此更改。',
   pauseNotByEdit: '编辑不会更改此项。请改用“暂停”或“恢复投递”。',
+  filterChangeLosesMessages:
+    '在此版本的 nats-server 上，更改过滤主题后，采用“兴趣”保留策略的多副本流会丢弃此消费者的新消息。请改为创建新的消费者，或升级到 2.11.12 或 2.12.4。',
 } as const;
