@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../domain/actions/commands/command';
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import { ok } from '../lib/result';
 import { commandSession } from '../testing/command-session';
 import { addStream } from '../testing/scripted-server/cluster';
@@ -57,3 +57,37 @@ it.each([
   const config = JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, retention: 'interest' });
   expect((await session.plan({ kind: 'streamUpdate', stream, config })).permit).toEqual(permit);
 });
+
+const deletion: Command = { kind: 'messageDelete', stream, sequence: 5, erase: false };
+const purge: Command = { kind: 'streamPurge', stream, filter: null, upToSequence: 4, keep: null };
+const perSubject = (retention: string): Command => ({
+  kind: 'streamUpdate',
+  stream,
+  config: JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, retention, max_msgs_per_subject: 98 }),
+});
+
+it.each<[string, Command, string, string, boolean, number]>([
+  ['deleting a message', deletion, '2.15.3', 'limits', true, 1],
+  ['deleting a message', deletion, '2.15.3', 'interest', true, 8],
+  ['deleting a message', deletion, '2.15.4', 'interest', false, 1],
+  ['purging a subject', { ...purge, filter: 'S.x' }, '2.14.10', 'interest', true, 10],
+  ['purging all of a subject', { ...purge, filter: 'S.x', upToSequence: null }, '2.14.10', 'interest', true, 100],
+  ['purging the oldest', purge, '2.14.10', 'interest', false, 3],
+  ['a limit for each subject', perSubject('limits'), '2.15.3', 'limits', true, 2],
+  ['a limit for the stream', limitTo(98), '2.15.3', 'limits', false, 2],
+])(
+  '%s (%#) names a consumer with the ack policy “all” if a fault can acknowledge its outstanding messages',
+  async (_, command, version, retention, isNamed, atMost) => {
+    const session = await commandSession(createCommands);
+    session.cluster.version = version;
+    session.stream.config = { retention };
+    await session.clock.advance(60_000);
+    session.stream.consumers = ['ALL', 'EXPLICIT', 'DONE'];
+    session.stream.consumerStates?.set('ALL', { config: { ack_policy: 'all' }, delivered: 7 });
+    session.stream.consumerStates?.set('EXPLICIT', { delivered: 7 });
+    session.stream.consumerStates?.set('DONE', { config: { ack_policy: 'all' }, delivered: 7, floor: 7 });
+    const { losesAcks, removes } = await session.plan(command);
+    expect(losesAcks).toEqual(isNamed ? [consumerKey(stream, consumerName('ALL'))] : undefined);
+    expect(removes?.atMost).toBe(atMost);
+  },
+);

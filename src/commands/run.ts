@@ -25,8 +25,8 @@ import { changeReplies } from '../wire/ops/change';
 import type { PipelineDeps, RereadScope } from './deps';
 import { freshRound } from './fresh-round';
 import { inTurn } from './group-queue';
+import { readPlanFacts } from './plan-facts';
 import { runPreflight } from './preflight';
-import { readStored } from './stored-messages';
 
 /** Leaders respond in 2 to 9 ms, so one that misses this deadline is not responding rather than slow (ms). */
 export const replyDeadline: DurationMs = 5000;
@@ -44,12 +44,12 @@ const longestPause: DurationMs = 500;
 export async function planNow(deps: PipelineDeps, command: Command, maxAge = defaultMaxAge): Promise<Plan> {
   const { isReadOnly, level, apiPrefix } = deps;
   const preflight = await runCommandPreflight(deps, command);
-  const stored = await readStored(deps, command, preflight);
+  const facts = await readPlanFacts(deps, command, preflight);
   const now = deps.clock.now();
   const model = deps.model();
   if (!model) return unknown(command, now);
   const comparisons = deps.comparisons?.();
-  const context = { readOnly: isReadOnly(), level, now, maxAge, apiPrefix, preflight, stored, comparisons };
+  const context = { readOnly: isReadOnly(), level, now, maxAge, apiPrefix, preflight, comparisons, ...facts };
   return withConnection(deps, planCommand(model, command, context));
 }
 

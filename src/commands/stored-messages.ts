@@ -5,10 +5,10 @@ import { add, type Count } from '../domain/base/count';
 import { streamPlace, type StreamAddress, type StreamKey } from '../domain/base/ids';
 import { ageCutoffs } from '../domain/config/removal/limits';
 import { removalOf, removingFields, type ContentChange } from '../domain/config/removal/removal';
-import { gapCount, type StoredMessages } from '../domain/config/removal/stored-messages';
+import { gapCount, type ConsumerInterest, type StoredMessages } from '../domain/config/removal/stored-messages';
 import { consumerStatesReply } from '../wire/ops/consumer-info';
 import { storedMessagesReply } from '../wire/ops/stored-messages';
-import { isRefusal, requestApi, requestStreamInfo } from './account/api-request';
+import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request';
 import { requestMessageHead } from './asset-preflight';
 import type { PipelineDeps } from './deps';
 
@@ -50,9 +50,7 @@ async function withDetails(
   const needsConsumers = change.kind === 'streamUpdate' ? fields.includes('retention') : totals.consumerCount > 1;
   const needsSubjects = change.kind !== 'streamUpdate' || fields.includes('maxMsgsPerSubject');
   // The consumers come first: a message that arrives in between then counts as kept by none of them.
-  const listed = needsConsumers
-    ? await requestApi(deps, place, ['CONSUMER', 'LIST', place.name], '{"offset":0}', consumerStatesReply)
-    : null;
+  const listed = needsConsumers ? await listConsumerStates(deps, place) : null;
   const lists = {
     ...(gapCount(totals) <= longestList && { deleted_details: true }),
     ...(needsSubjects && totals.subjectCount <= longestList && { subjects_filter: '>' }),
@@ -63,6 +61,11 @@ async function withDetails(
   const times = change.kind === 'streamUpdate' && fields.includes('maxAge') ? ageCutoffs(change.after, stored) : [];
   const found = await Promise.all(times.map((time) => sequenceAt(deps, place, stored, time)));
   return { ...stored, ...(listed?.ok === true && { consumers: listed.value }), sequenceAt: new Map(found.flat()) };
+}
+
+/** The first page, which holds up to 256 consumers. */
+export function listConsumerStates(deps: PipelineDeps, place: StreamAddress): Queried<readonly ConsumerInterest[]> {
+  return requestApi(deps, place, ['CONSUMER', 'LIST', place.name], '{"offset":0}', consumerStatesReply);
 }
 
 /** Servers before 2.11 reject the request. */

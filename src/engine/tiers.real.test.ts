@@ -8,7 +8,7 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
 import { createCommands } from '../commands/create-commands';
-import { accountId } from '../domain/base/ids';
+import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
 import { startTestPage } from '../testing/engine/test-page';
 import { readAccounts } from '../testing/engine/usage';
 import { credentialsFile } from '../testing/user-credentials';
@@ -21,7 +21,7 @@ async function credentialsOf(account: KeyPair): Promise<string> {
   return credentialsFile(await encodeUser('ada', user, account), new TextDecoder().decode(user.getSeed()));
 }
 
-it('in operator mode the system account knows all limits, and the account’s API adds each tier’s usage', async () => {
+it('in operator mode the system account knows all limits, and the account’s API adds each tier’s usage and refuses scaling beyond it', async () => {
   const [operator, system, shop] = [createOperator(), createAccount(), createAccount()];
   const signed = { signer: operator };
   const limits = { ...unlimited, conn: 4, leaf: 0, tiered_limits: tiers };
@@ -85,4 +85,24 @@ resolver_preload: {
     { tier: 'R1', storage: { used: 0, limit: 5000 }, streams: { limit: 2 } },
     { tier: 'R3', storage: { used: 27_000, limit: 30_000 }, memory: { limit: 'unlimited' }, factor: 3 },
   ]);
+
+  // Each refusal of a plan is checked against the servers, which refuse the same request.
+  const stream = streamKey(domainName(''), accountId(shop.getPublicKey()), streamName('S'));
+  async function update(settings: object) {
+    const config = JSON.stringify({ name: 'S', subjects: ['s'], num_replicas: 3, ...settings });
+    const reply = await client.request('$JS.API.STREAM.UPDATE.S', config, { timeout: 10_000 });
+    return reply.json<{ error?: { err_code: number } }>().error?.err_code;
+  }
+  async function permitOf(replicas: number) {
+    const plan = await page.call('planCommand', { kind: 'streamScale', stream, replicas });
+    return plan.ok ? plan.value.permit : plan.error;
+  }
+  const expectPermit = (replicas: number, permit: object) =>
+    expect.poll(() => permitOf(replicas), { timeout: 20_000 }).toEqual(permit);
+  await expectPermit(1, { kind: 'allowed' });
+  await expectPermit(2, { kind: 'refused', reason: 'noTier' });
+  expect(await update({ num_replicas: 2 })).toBe(10120);
+  expect(await update({ max_bytes: 9500 })).toBeUndefined();
+  await expectPermit(1, { kind: 'refused', reason: 'tierTooSmall' });
+  expect(await update({ num_replicas: 1, max_bytes: 9500 })).toBe(10047);
 });

@@ -4,7 +4,6 @@ import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
 import { useTranslation } from '../ui/translate';
 import { commandMessageKey } from '../widgets/command-text';
-import { AckAllNotice } from './ack-all-notice';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts';
 import { ConfirmationFields } from './confirmation-fields';
 import { TargetChoice, type TargetOption } from './target-choice';
@@ -52,9 +51,6 @@ export function CommandDialog({ initial, name, targets, onClose }: CommandDialog
         <div className="flex flex-col gap-4">
           <TargetChoice command={command} plan={plan} targets={targets} onChange={choose} />
           <PlanOrPlaceholder answer={answer} />
-          {(command.kind === 'messageDelete' || (command.kind === 'streamPurge' && command.filter !== null)) && (
-            <AckAllNotice stream={command.stream} />
-          )}
           {plan !== null && <ConfirmationFields plan={plan} typed={typed} onType={type} />}
         </div>
       )}

@@ -1,5 +1,5 @@
 import type { Plan } from '../domain/actions/commands/command';
-import { consumerPlace } from '../domain/base/ids';
+import { consumerPlace, type ConsumerKey } from '../domain/base/ids';
 import type { Removal } from '../domain/base/removal';
 import { formatCount } from '../text/format';
 import { nameList } from '../text/name-list';
@@ -16,12 +16,13 @@ function describeRemoval(t: Translate, { atLeast, atMost }: Removal): string {
 }
 
 /** What a change of settings or of a consumer deletes, and why. Purges and deletions have sentences of their own. */
-export function describeSideEffect(t: Translate, { command, removes }: Plan): readonly string[] {
+export function describeSideEffect(t: Translate, { command, removes, losesAcks }: Plan): readonly string[] {
   const { kind } = command;
   if (removes === undefined) return [];
   const { upstreams } = removes;
   if (upstreams !== undefined)
     return [describeRemoval(t, removes), t('removal:upstreams', { streams: nameList(t, upstreams, maxNamesShown) })];
+  if (kind === 'messageDelete') return losesAcks && removes.atMost !== 1 ? [describeRemoval(t, removes)] : [];
   return hasSideEffect(kind) ? [describeRemoval(t, removes), t(`removal:why.${kind}`)] : [];
 }
 
@@ -31,8 +32,15 @@ const hasSideEffect = (kind: string): kind is (typeof withSideEffect)[number] =>
 
 /** For one plan, or all those of a run. */
 export function describeLostPositions(t: Translate, plans: readonly Plan[]): readonly string[] {
-  const names = plans.flatMap(({ losesPositions = [] }) => losesPositions.map((key) => consumerPlace(key).name));
-  if (names.length === 0) return [];
-  if (plans[0]?.command.kind === 'consumerUpdate') return [t('removal:expires')];
-  return [t('removal:positions', { count: names.length, consumers: nameList(t, names, maxNamesShown) })];
+  const acks = plans.flatMap(({ losesAcks = [] }) => losesAcks);
+  const positions = plans.flatMap(({ losesPositions = [] }) => losesPositions);
+  const name = (keys: readonly ConsumerKey[]) => {
+    const names = keys.map((key) => consumerPlace(key).name);
+    return { count: names.length, consumers: nameList(t, names, maxNamesShown) };
+  };
+  const expires = plans[0]?.command.kind === 'consumerUpdate';
+  return [
+    ...(acks.length > 0 ? [t('effects:ackAll.body', name(acks))] : []),
+    ...(positions.length > 0 ? [expires ? t('removal:expires') : t('removal:positions', name(positions))] : []),
+  ];
 }

@@ -70,7 +70,10 @@ export interface Evidence {
   readonly after: Reading;
   /** Servers remove exhausted messages at any time, so only these were surely there to be counted. */
   readonly idsAfterPlan: readonly number[];
-  readonly plan: Pick<Plan, 'permit' | 'effect' | 'risk' | 'removes' | 'losesPositions' | 'mayThinNewReplica'>;
+  readonly plan: Pick<
+    Plan,
+    'permit' | 'effect' | 'risk' | 'removes' | 'losesPositions' | 'losesAcks' | 'mayThinNewReplica'
+  >;
   /** `null`: the plan was refused. */
   readonly outcome: Outcome | null;
   readonly times: { readonly planned: number; readonly ended: number; readonly read: number };

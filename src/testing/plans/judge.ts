@@ -34,11 +34,13 @@ export function judge(evidence: Evidence): PlanVerdict {
 }
 
 /**
- * An alarm is true without a lasting loss if the replicas differ by messages that nobody needs, or if a consumer started
- * again, at its ack floor or with its server's memory.
+ * An alarm is true without a lasting loss if the replicas differ by messages that nobody needs, if the sequences went
+ * back and a limit has since hidden that, or if a consumer started again, at its ack floor or with its server's memory.
  */
 function hasOtherGround(evidence: Evidence): boolean {
-  const { before, after, case: scene } = evidence;
+  const { before, after, ledger, case: scene } = evidence;
+  const sequences = ledger.published.flatMap(({ seq }) => seq ?? []);
+  if (new Set(sequences).size < sequences.length) return true;
   if (new Set(after.replicas.map(({ messages }) => messages)).size > 1) return true;
   if (scene.readers.some(({ name }) => wasOnlyInKilledMemory(evidence, name))) return true;
   const [old = [], now = []] = [before, after].map(({ replicas }) => replicas.flatMap(({ consumers }) => consumers));

@@ -40,12 +40,12 @@ function wasOnlyOnKilled({ kill, before, after }: Evidence, consumer: string | n
   });
 }
 
-/** Plans name this fault only for a stream that cannot spare a replica. The other two are judged by themselves. */
+/** Plans name this fault only for a stream that cannot spare a replica. The others are judged by themselves. */
 function hasForgottenOneOfThree(evidence: Evidence): boolean {
   const { version, after, case: scene } = evidence;
   const isUpdated = wasSent(evidence) && ['streamUpdate', 'streamScale', 'streamMove'].includes(scene.wish.kind);
   const left = after.replicas.filter(({ lastSeq }) => lastSeq > 0);
-  return version.startsWith('2.11.') && isUpdated && after.replicas.length === 3 && left.length === 2;
+  return version.startsWith('2.11.') && isUpdated && left.length >= 2 && left.length === after.replicas.length - 1;
 }
 
 function widensInterest(wish: Wish): boolean {

@@ -1,5 +1,5 @@
 /** Which messages a server may remove by its documented rules. It shares no code with Conclave's own calculation. */
-import { hour, messageBytes, readerSettings, streamSettings, type SceneConsumer, type Settings } from './case';
+import { hour, keysOf, messageBytes, readerSettings, streamSettings, type SceneConsumer, type Settings } from './case';
 import { wasSent, type Evidence, type SentMessage } from './evidence';
 import { wasOnlyInKilledMemory } from './kill-losses';
 
@@ -16,6 +16,10 @@ export function mayBeRemoved(evidence: Evidence, message: SentMessage, moment: H
 /** Whether the change itself removes a stored message, rather than traffic, time or the stream's present rules. */
 export function isRemovedByChange(evidence: Evidence, message: SentMessage): boolean {
   if (isOverLimit(evidence, message, 'end', streamSettings(evidence.case))) return false;
+  // A stream that discards new messages may keep what exceeds its new limit, so the servers may have had their own reason.
+  const { wish } = evidence.case;
+  const keepsExcess = wish.kind === 'streamUpdate' && wish.change['discard'] === 'new';
+  if (keepsExcess && byConfiguration(evidence, message, 'end', false)) return false;
   return mayBeRemoved(evidence, message, 'plan') && !byConfiguration(evidence, message, 'plan', false);
 }
 
@@ -30,6 +34,12 @@ function byRequest(evidence: Evidence, message: SentMessage, moment: Horizon): b
   const isKept = newerThan(evidence, message, moment).filter(matches).length < (wish.keep ?? 0);
   const isInTime = message.sentAt <= evidence.times.ended;
   return matches(message) && isInTime && !isKept && (message.seq ?? 0) < (wish.upTo ?? Infinity);
+}
+
+function isTakenByChange(evidence: Evidence, message: SentMessage, moment: Horizon): boolean {
+  const { wish } = evidence.case;
+  if (wish.kind !== 'streamUpdate') return byRequest(evidence, message, moment);
+  return isOverLimit(evidence, message, moment, { ...streamSettings(evidence.case), ...wish.change });
 }
 
 function isOverLimit(evidence: Evidence, message: SentMessage, moment: Horizon, config: Settings): boolean {
@@ -90,6 +100,10 @@ export function stateOf(
   const isPushedOut = (later: number) => isOverLimit(evidence, ledger.published[later]!, moment, streamSettings(scene));
   const delivered = [...ledger.deliveries.get(reader.name)!.keys()];
   if (reader.ackPolicy === 'all' && delivered.some((later) => later > id && isPushedOut(later))) return 'done';
+  // So does one that the change removes, which the plan has to name.
+  const isNamed = isChanged && plan.losesAcks?.includes(keysOf(scene.name, reader.name).consumer) === true;
+  const isTaken = (later: number) => isTakenByChange(evidence, ledger.published[later]!, moment);
+  if (isNamed && delivered.some((later) => later > id && isTaken(later))) return 'done';
   // The servers remove an exhausted message at one of their own checks. Until then, a change can still be the cause.
   if (delivery.fate === 'exhausted') return moment === 'plan' && scene.retention !== 'limits' ? 'needed' : 'done';
   return delivery.fate === 'outstanding' && change['max_deliver'] !== 1 ? 'needed' : 'done';

@@ -50,7 +50,8 @@ export function describeBreaches({ evidence, verdict }: Trial): string {
   const { case: one, plan, kill } = evidence;
   const scene = `R${one.members.length} ${one.retention} ${one.storage}, traffic: ${one.traffic}`;
   const fault = kill === null ? 'no kill' : `${kill.servers.join(' and ')} killed`;
-  const named = JSON.stringify({ removes: plan.removes, risk: plan.risk, losesPositions: plan.losesPositions });
+  const { removes, risk, losesPositions, losesAcks } = plan;
+  const named = JSON.stringify({ removes, risk, losesPositions, losesAcks });
   return [
     `${one.name} ${JSON.stringify(one.wish)} on ${scene}, ${fault}; plan ${named}; ${resultOf(evidence)}`,
     ...verdict.breaches.map(({ rule, text }) => `    ${rule}: ${text}`),

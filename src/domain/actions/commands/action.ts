@@ -3,7 +3,8 @@ import type { DurationMs, LocalMs } from '../../base/time';
 import { allAtLeast, type Version } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { Comparisons } from '../../cluster/verification/comparison';
-import type { StoredMessages } from '../../config/removal/stored-messages';
+import type { ConsumerInterest, StoredMessages } from '../../config/removal/stored-messages';
+import type { Limits } from '../../config/stream/context';
 import type { AccessLevel } from '../../session/access/levels';
 import type { Command, Effect, NotVerifiedReason, Plan, VerifiedResult } from './command';
 import type { Preflight, PreflightResult } from './preflight';
@@ -23,6 +24,10 @@ export interface PermitContext {
   readonly preflight?: PreflightResult;
   /** What was read to count the messages that the command removes. */
   readonly stored?: ReadonlyMap<StreamKey, StoredMessages | null>;
+  /** The stream's consumers, if the command can cost them outstanding acks. */
+  readonly listedConsumers?: readonly ConsumerInterest[];
+  /** Read for a change of the replica count. */
+  readonly accountLimits?: Limits;
   /** What verifying replicas has found. */
   readonly comparisons?: Comparisons | undefined;
 }

@@ -43,6 +43,9 @@ export type RefusalReason =
   | 'noRoomElsewhere'
   /** Too few servers could take the requested replicas. */
   | 'tooFewServers'
+  /** The account has no tier for the requested replica count, or the stream does not fit into its limits. */
+  | 'noTier'
+  | 'tierTooSmall'
   /** The replica count is unchanged or out of range. */
   | 'sameReplicas'
   /** The configuration was not read. */

@@ -145,13 +145,12 @@ export class CopyRisks {
     const versions = [...(this.#versions.get(domain) ?? [null])];
     const anyFrom = (first: Version) => versions.some((version) => version === null || isAtLeast(version, first));
     const anyBefore = (fixed: Version) => versions.some((version) => !isAtLeast(version, fixed));
-    if ((config?.retention === 'interest' || switchesInterest) && anyFrom(interestCopyFaultSince))
-      return 'interestAtRisk';
+    const isInterest = config?.retention === 'interest' || switchesInterest;
+    if (isInterest && anyFrom(interestCopyFaultSince)) return 'interestAtRisk';
     if (kind === 'scale')
       return anyBefore(kept === 1 ? crashSafeMoveSince : emptyVoteIgnoredSince) ? 'crashDuringScaling' : null;
-    if (size > 1) return null;
-    if (anyBefore(durableMoveSince)) return 'onlyCopyAtRisk';
-    return anyBefore(crashSafeMoveSince) ? 'crashDuringMove' : null;
+    if (size === 1 && anyBefore(durableMoveSince)) return 'onlyCopyAtRisk';
+    return (size === 1 || isInterest) && anyBefore(crashSafeMoveSince) ? 'crashDuringMove' : null;
   }
 }
 

@@ -10,6 +10,7 @@ import type { RefusalReason } from '../commands/refusal';
 import { scaling, withCopyRisk } from '../preconditions/copy-risk';
 import { basisOf, isChanging, isCopied, isInSync, peersOf } from '../preconditions/group';
 import { changeRefusal, replacementCandidates } from './stream-replicas';
+import { tierRefusal } from './tier';
 
 type Scale = Extract<Command, { kind: 'streamScale' }>;
 
@@ -93,7 +94,10 @@ function refusal(
   if (isChanging(stream)) return 'changing';
   if (replicas === stream.configuredReplicas || replicas < 1 || replicas > maxStreamReplicas) return 'sameReplicas';
   if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
-  return replicasRefusal(model, stream, stream.configuredReplicas, replicas);
+  return (
+    tierRefusal(model, stream, configText(replicas, context.preflight.rest), context.accountLimits) ??
+    replicasRefusal(model, stream, stream.configuredReplicas, replicas)
+  );
 }
 
 /** Why the existing replicas do not allow another replica count, or `null`. */

@@ -122,7 +122,7 @@ function bytesOf({ maxBytes }: Pick<StreamConfig, 'maxBytes'>): Count {
   return maxBytes === 'unlimited' || maxBytes <= 0 ? 0 : maxBytes;
 }
 
-function checkAccount(
+export function checkAccount(
   config: StreamConfig,
   limits: Limits,
   context: StreamContext,

@@ -125,9 +125,9 @@ export default {
   ackAll: {
     title: 'Other messages may never be redelivered',
     body_one:
-      'Consumer {{consumers}} has the ack policy “all” and outstanding acks. If one of those messages is removed, the server treats all earlier ones as acknowledged. Wait for the acks, or upgrade to 2.14.11 or 2.15.4.',
+      'Consumer {{consumers}} has the ack policy “all” and outstanding acks. If one of those messages is removed, the server treats all earlier ones as acknowledged: it never delivers them again, and Interest retention deletes them. Wait for the acks, or upgrade to 2.14.11 or 2.15.4.',
     body_other:
-      'Consumers {{consumers}} have the ack policy “all” and outstanding acks. If one of those messages is removed, the server treats all earlier ones as acknowledged. Wait for the acks, or upgrade to 2.14.11 or 2.15.4.',
+      'Consumers {{consumers}} have the ack policy “all” and outstanding acks. If one of those messages is removed, the server treats all earlier ones as acknowledged: it never delivers them again, and Interest retention deletes them. Wait for the acks, or upgrade to 2.14.11 or 2.15.4.',
   },
   purgeThen:
     'Sequence numbers are not reset. Mirrors and streams that source from this stream keep the messages they already have.',

@@ -38,6 +38,10 @@ export default {
   noRoomElsewhere: 'No other server is eligible for the replica.',
   tooFewServers:
     'Too few servers are eligible for this many replicas. Check free storage, placement tags, the cluster and the number of servers.',
+  noTier:
+    'The account has no tier for this number of replicas. To rebuild a damaged replica without scaling, move it to another server.',
+  tierTooSmall:
+    'The stream does not fit into the limits of the account’s tier for this number of replicas. To rebuild a damaged replica without scaling, move it to another server.',
   sameReplicas: 'The stream already has this many replicas.',
   configUnread: 'The configuration could not be read.',
   hasLeader: 'The meta group has a leader, so no rescue is needed.',

@@ -29,14 +29,17 @@ export function acksAllOn({ config, replicas }: ConsumerModel, { name }: Pick<Se
   return config?.ackPolicy === 'all' && replicas.some(({ server }) => server === name);
 }
 
-/** The consumers that could lose redeliveries if single messages were removed now. An unknown version may be faulty. */
+/** An unknown version may be faulty. */
+export function mayHaveAckAllFault({ version }: Pick<ServerModel, 'version'>): boolean {
+  return version === null || ackAllVersions.some((range) => isInRange(version, range));
+}
+
+/** The consumers that could lose redeliveries if single messages were removed now. */
 export function consumersAtRisk(
   consumers: readonly ConsumerModel[],
   servers: readonly ServerModel[],
 ): readonly ConsumerModel[] {
-  const faulty = servers.filter(
-    ({ version }) => version === null || ackAllVersions.some((range) => isInRange(version, range)),
-  );
+  const faulty = servers.filter(mayHaveAckAllFault);
   return consumers.filter(
     (consumer) => consumer.ackPending > 0 && faulty.some((server) => acksAllOn(consumer, server)),
   );
