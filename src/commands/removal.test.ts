@@ -91,3 +91,16 @@ it.each<[string, Command, string, string, boolean, number]>([
     expect(removes?.atMost).toBe(atMost);
   },
 );
+
+it.each([
+  [{ discard: 'new', max_msgs: 99 }, true],
+  [{ discard: 'new', max_bytes: 1 }, true],
+  [{ discard: 'new', max_msgs: 100 }, undefined],
+  [{ discard: 'old', max_msgs: 99 }, undefined],
+])('with %j, a stream of 100 messages can stay over its limit: %s', async (settings, isNamed) => {
+  const session = await commandSession(createCommands);
+  const config = JSON.stringify({ name: 'S', subjects: ['S.>'], num_replicas: 3, ...settings });
+  expect((await session.plan({ kind: 'streamUpdate', stream, config })).mayThinReplica).toEqual(
+    isNamed && ['overLimit'],
+  );
+});

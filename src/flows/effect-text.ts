@@ -22,7 +22,7 @@ export function describeEffect(t: Translate, plan: Plan, nameOf: (account: strin
     lost: [...describeSideEffect(t, plan), ...lost],
     risk: [
       ...describeLostPositions(t, [plan]),
-      ...(plan.mayThinNewReplica ? [t('moves:risk.newReplica')] : []),
+      ...(plan.mayThinReplica ?? []).map((cause) => t(`moves:risk.${cause}`)),
       ...risk,
     ],
   };

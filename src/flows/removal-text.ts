@@ -26,7 +26,14 @@ export function describeSideEffect(t: Translate, { command, removes, losesAcks }
   return hasSideEffect(kind) ? [describeRemoval(t, removes), t(`removal:why.${kind}`)] : [];
 }
 
-const withSideEffect = ['streamUpdate', 'consumerCreate', 'consumerUpdate', 'consumerDelete', 'consumerReset'] as const;
+const withSideEffect = [
+  'streamUpdate',
+  'streamCancelMove',
+  'consumerCreate',
+  'consumerUpdate',
+  'consumerDelete',
+  'consumerReset',
+] as const;
 const hasSideEffect = (kind: string): kind is (typeof withSideEffect)[number] =>
   withSideEffect.some((one) => one === kind);
 
@@ -38,9 +45,10 @@ export function describeLostPositions(t: Translate, plans: readonly Plan[]): rea
     const names = keys.map((key) => consumerPlace(key).name);
     return { count: names.length, consumers: nameList(t, names, maxNamesShown) };
   };
-  const expires = plans[0]?.command.kind === 'consumerUpdate';
+  const kind = plans[0]?.command.kind;
+  const why = kind === 'streamCancelMove' ? 'removal:skips' : 'removal:positions';
   return [
     ...(acks.length > 0 ? [t('effects:ackAll.body', name(acks))] : []),
-    ...(positions.length > 0 ? [expires ? t('removal:expires') : t('removal:positions', name(positions))] : []),
+    ...(positions.length > 0 ? [kind === 'consumerUpdate' ? t('removal:expires') : t(why, name(positions))] : []),
   ];
 }

@@ -36,8 +36,11 @@ export async function followCopies(
     if (resting === null) return worstOf([...verdicts, 'unknown']);
     // A stream that somebody has deleted meanwhile cannot be compared, and other findings report one that has vanished.
     const present = resting.filter(({ stream }) => deps.model()?.streams.has(stream.key));
-    verdicts.push(await compareData(deps, present, isRemoving), present.length < resting.length ? 'unknown' : 'whole');
-    open = open.filter((baseline) => !resting.includes(baseline));
+    const verdict = await compareData(deps, present, isRemoving);
+    verdicts.push(verdict, present.length < resting.length ? 'unknown' : 'whole');
+    // A server may have restarted during the comparison, which must then be repeated.
+    const isInDoubt = (baseline: Baseline) => verdict === 'whole' && mayLoseReplica(deps.model(), baseline);
+    open = open.filter((baseline) => !resting.includes(baseline) || isInDoubt(baseline));
   }
   return worstOf(verdicts);
 }
@@ -69,18 +72,21 @@ async function awaitRest(
   return null;
 }
 
-function canBeCompared(model: ClusterModel, { stream: { key }, at }: Baseline): boolean {
-  const stream = model.streams.get(key);
+function canBeCompared(model: ClusterModel, baseline: Baseline): boolean {
+  const stream = model.streams.get(baseline.stream.key);
+  return stream === undefined || (isAtRest(stream) && !mayLoseReplica(model, baseline));
+}
+
+/** Whether one of the stream's servers has restarted since the baseline, and may yet delete its replica as an orphan. */
+function mayLoseReplica(model: ClusterModel | null, { stream: { key }, at }: Baseline): boolean {
+  const stream = model?.streams.get(key);
+  if (!model || stream === undefined) return false;
   const mayDeleteIt = ({ version, upSince, isStartOutdated }: ServerModel) =>
     forgetsUpdatedStreams(version) &&
     (isStartOutdated ?? (upSince !== null && upSince > at && model.now - upSince < orphanTime));
-  if (stream === undefined) return true;
-  return (
-    isAtRest(stream) &&
-    !peersOf(stream)
-      .flatMap((name) => model.servers.get(name) ?? [])
-      .some(mayDeleteIt)
-  );
+  return peersOf(stream)
+    .flatMap((name) => model.servers.get(name) ?? [])
+    .some(mayDeleteIt);
 }
 
 /** What keeps the stream from being copied, as the outcome so far. */

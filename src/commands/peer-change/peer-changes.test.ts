@@ -44,6 +44,19 @@ describe('after a move', () => {
     expect(outcome.ok && outcome.value.kind === 'verified' && outcome.value.tookMs).toBeGreaterThan(40_000);
   });
 
+  it('on 2.11, a comparison is repeated if a server has restarted during it', async () => {
+    const { stream, cluster, answerWith, plan, run, clock } = await session();
+    Object.assign(cluster, { version: '2.11.17' });
+    await clock.advance(70_000);
+    // The consumer is not listed at first, which keeps the comparison going.
+    answerWith(accepted, () => Object.assign(stream, { copies: ['n1', 'n2', 'n4'], consumers: [] }));
+    const planned = await plan(move);
+    clock.after(3000, () => Object.assign(nodeOf(cluster, 'n4'), { id: 'NAGAIN', started: clock.now() }));
+    clock.after(8000, () => Object.assign(stream, { consumers: ['C'] }));
+    const outcome = await run(planned);
+    expect(outcome.ok && outcome.value.kind === 'verified' && outcome.value.tookMs).toBeGreaterThan(40_000);
+  });
+
   it('a copy that outlasts its action is compared when it ends', async () => {
     const { stream, answerWith, plan, run, losses, clock } = await session();
     answerWith(accepted, () => Object.assign(stream, { copies: ['n1', 'n2', 'n3', 'n4'], replicas: 3 }));
@@ -110,6 +123,12 @@ describe('an R2 interest stream on 2.15', () => {
     expect(await run(await plan(move))).toMatchObject({ value: { kind } });
     expect(sent).toEqual(['update limits', 'move limits', 'update interest']);
     expect(JSON.stringify(stream.config)).not.toContain(realSettingsKey);
+  });
+
+  it('may keep temporary settings that were sent and have not shown yet', async () => {
+    const { plan, run, transport } = await moving(true);
+    transport.change = () => Promise.resolve(accepted);
+    expect(await run(await plan(move))).toMatchObject({ value: { kind: 'notVerified', reason: 'settingsLeft' } });
   });
 
   it('is neither set back nor changed again while its new replica is behind', async () => {

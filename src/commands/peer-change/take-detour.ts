@@ -4,7 +4,6 @@
  * that is safe. They are noted in the stream's metadata, so a finding says what is left if this process ends first.
  */
 import type { Command, ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
-import { asStepOfRun } from '../../domain/actions/preconditions/copy-risk';
 import { changesPeers, verifyDeadlineOf } from '../../domain/actions/rules/actions';
 import type { StreamKey } from '../../domain/base/ids';
 import { withLimitsRetention, withRealSettings } from '../../domain/config/stream/temporary';
@@ -70,15 +69,20 @@ async function changeMeanwhile(journey: Journey, command: Command): Promise<Outc
   return step(journey, command.kind === 'streamUpdate' ? afterChange(command, withLimitsRetention) : command);
 }
 
-/** Resolves with whether the stream has its real settings again. */
+/**
+ * Resolves with whether the stream has its real settings for good. A leader that is behind reports them too, and applies
+ * the temporary ones later, so they count only once they have been requested.
+ */
 async function setBack(journey: Journey): Promise<boolean> {
   const { deps, stream, progress } = journey;
   const always = { ...journey, progress: { ...progress, isCalledOff: progress.isAbandoned } };
+  let isRequested = false;
   for (let attempts = 0; attempts < maxAttempts; attempts += 1) {
     if (!(await awaitSettled(deps, stream, progress))) return false;
     const edit = await editOf(deps, stream, withRealSettings);
     if (edit === null) continue;
-    if (edit.config === edit.present) return true;
+    if (edit.config === edit.present) return isRequested;
+    isRequested = true;
     const outcome = await step(always, edit);
     if (outcome.kind === 'verified') return true;
     if (outcome.kind === 'failed') return false;
@@ -87,7 +91,7 @@ async function setBack(journey: Journey): Promise<boolean> {
 }
 
 async function step({ deps, progress }: Journey, command: Command): Promise<Outcome> {
-  const plan = asStepOfRun(await planUnattended(deps, command));
+  const plan = await planUnattended(deps, command);
   // The check before sending waits out a refusal that an election has caused, and returns any other.
   return runAudited(deps, plan, (record) => {
     const deliver = (fresh: Plan) => {

@@ -87,7 +87,7 @@ describe('messages', () => {
 
   it('accepts a named risk to the new replica, but never as verified', () => {
     const replicas = [{}, { server: 'n1', messages: 0, firstSeq: 11 }];
-    const named = { scene: interest, replicas, plan: { mayThinNewReplica: true } } as const;
+    const named = { scene: interest, replicas, plan: { mayThinReplica: ['newReplica'] } } as const;
     expect(broken(move, named)).toEqual(['verifiedAfterLoss']);
     expect(broken(move, { ...named, outcome: notVerified('dataMissing') })).toEqual([]);
   });
@@ -171,6 +171,18 @@ describe('consumers', () => {
     expect(broken(move, { position: { ackPending: 0 } })).toEqual(['verifiedAfterLoss']);
   });
 
+  it('accepts that a removal acknowledges earlier messages only if the plan names the consumer', () => {
+    const wish: Wish = { kind: 'messageDelete', sequence: 2, erase: false };
+    const fates = ['outstanding', 'outstanding'] as const;
+    const scene = { readers: [{ name: 'C', topic: null, ackPolicy: 'all', fates, settings: {} }] } as const;
+    const story = { scene, left: [1, ...range(3, 10)], position: { ackPending: 0 } };
+    const named = { ...removes(1, 1), losesAcks: [keysOf('S', 'C').consumer] };
+    expect(broken(wish, { ...story, plan: removes(1, 1) }, fates)).toEqual(['verifiedAfterLoss']);
+    expect(broken(wish, { ...story, plan: named }, fates)).toEqual([]);
+    const deleting = { ...story, scene: { ...scene, ...interest }, left: range(3, 10) };
+    expect(broken(wish, { ...deleting, plan: named }, fates)).toEqual(['tooMany']);
+  });
+
   it('finds one that has forgotten an acknowledgement', () => {
     const fates = ['acked', 'outstanding'] as const;
     expect(broken(move, {}, fates)).toEqual([]);
@@ -212,6 +224,17 @@ describe('kills', () => {
     expect(judge(evidence).breaches).toMatchObject([{ rule: 'verifiedAfterLoss' }]);
   });
 
+  it('accepts a short replica on the restarted server only if the plan names a cause', () => {
+    const short = (server: string, plan: object) =>
+      broken(edit({ description: 'new' }), {
+        plan,
+        kill: crash,
+        replicas: [{ server, messages: 4 }, { server: 'n2' }],
+      });
+    const named = { mayThinReplica: ['restart'] };
+    expect([short('n4', named), short('n4', {}), short('n1', named)].map(({ length }) => length)).toEqual([0, 1, 1]);
+  });
+
   it('does not let a move be verified after such a loss', () => {
     expect(broken(move, { ...emptied, scene: { storage: 'memory' } })).toEqual(['verifiedAfterLoss']);
   });
@@ -250,5 +273,13 @@ describe('outcomes', () => {
     const scale: Wish = { kind: 'streamScale', replicas: 3 };
     expect(broken(scale, { outcome: notVerified('running') })).toEqual(['configuration']);
     expect(broken(scale, { outcome: notVerified('timeout') })).toEqual([]);
+  });
+
+  it('accepts temporary settings of a change that a crash holds up, if they are noted', () => {
+    const heldUp = { scene: interest, kill: crash, outcome: notVerified('running') };
+    const noted = { retention: 'limits', metadata: { 'conclave.real-settings': '{}' } };
+    expect(broken(move, { ...heldUp, config: noted })).toEqual([]);
+    expect(broken(move, { ...heldUp, config: { retention: 'limits' } })).toEqual(['configuration']);
+    expect(broken(move, { ...heldUp, config: noted, kill: null })).toEqual(['configuration']);
   });
 });

@@ -52,22 +52,26 @@ function hasOtherGround(evidence: Evidence): boolean {
 /** Returns a breach, or the excuse. */
 function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   const { plan, outcome, kill, times, case: scene } = evidence;
-  const { effect, risk, losesPositions = [] } = plan;
+  const { effect, risk, losesPositions = [], mayThinReplica = [] } = plan;
   if (wasSent(evidence)) {
     if (effect.kind === 'serverGoes' && effect.lost.some(({ name }) => name === scene.name))
       return 'the plan named the stream';
+    if (scene.wish.kind === 'streamCancelMove' && plan.removes !== undefined) return 'the plan named the old replica';
+    if (scene.retention === 'interest' && plan.removes?.upstreams !== undefined) return 'the plan named the upstream';
     if (loss.consumer !== null && losesPositions.includes(keysOf(scene.name, loss.consumer).consumer))
       return 'the plan named the consumer';
   }
   if (isStillCopying(evidence, loss)) return unfinishedCopy;
   const isVerified = outcome?.kind === 'verified';
   const isOfNewReplica = loss.kind === 'replica' && loss.server !== undefined && !scene.members.includes(loss.server);
-  if (plan.mayThinNewReplica && isOfNewReplica && !isVerified) return 'the plan named the new replica';
+  if (mayThinReplica.includes('newReplica') && isOfNewReplica && !isVerified) return 'the plan named the new replica';
   const isKillDuring = wasSent(evidence) && kill !== null && kill.at <= times.ended;
   // The other risks are also of a crash soon after the change. On 2.11 any change has that risk, but a plan names only one.
   const isBrief = risk === 'crashDuringScaling' && !evidence.version.startsWith('2.11.');
   const isAtRisk = risk !== undefined && (isBrief ? isKillDuring : wasSent(evidence) && kill !== null);
-  const excuse = reasonOfKill(evidence, loss) ?? (isAtRisk ? `the plan named ${risk}` : null);
+  const isOfKilled = wasSent(evidence) && kill?.servers.some((server) => server === loss.server) === true;
+  const named = isAtRisk ? risk : isOfKilled ? mayThinReplica.find((cause) => cause !== 'newReplica') : undefined;
+  const excuse = reasonOfKill(evidence, loss) ?? (named === undefined ? null : `the plan named ${named}`);
   if (excuse === null) return { rule: isVerified ? 'verifiedAfterLoss' : 'unnamedLoss', text: loss.text };
   const vouches = isVerified && changesPeers(scene.wish) && isKillDuring && couldBeSeen(evidence, loss);
   return vouches ? { rule: 'verifiedAfterLoss', text: `${loss.text}; ${excuse}` } : excuse;
@@ -110,19 +114,23 @@ function outOfBounds(evidence: Evidence): readonly Breach[] {
 
 /** No temporary setting is left, and a change that was verified, or went on in the background, has been made. */
 function misconfigured(evidence: Evidence): readonly Breach[] {
-  const { outcome, after, case: scene } = evidence;
+  const { outcome, after, kill, case: scene } = evidence;
   const { wish } = scene;
   const { config } = after;
   // With these outcomes, Conclave says that a person has to finish the change.
   const isHandedOver = outcome?.kind === 'notVerified' && ['dataMissing', 'settingsLeft'].includes(outcome.reason);
   if (config === null || isHandedOver) return [];
+  const isRunning = outcome?.kind === 'notVerified' && outcome.reason === 'running';
+  // A restarted server can hold a change up for good. Its temporary settings must then be noted for the finding.
+  const isHeldUp = isRunning && kill !== null;
+  if (isHeldUp && JSON.stringify(config['metadata'] ?? {}).includes('conclave.real-settings')) return [];
   const old = streamSettings(scene);
   const planned = {
     ...old,
     ...(wish.kind === 'streamUpdate' && wish.change),
     ...(wish.kind === 'streamScale' && { num_replicas: wish.replicas }),
   };
-  const isDue = outcome?.kind === 'verified' || (outcome?.kind === 'notVerified' && outcome.reason === 'running');
+  const isDue = outcome?.kind === 'verified' || (isRunning && !isHeldUp);
   const allowed = isDue ? [planned] : wasSent(evidence) ? [old, planned] : [old];
   const fields = ['retention', 'num_replicas', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];
   const shown = (settings: Settings) => JSON.stringify(fields.map((field) => settings[field] ?? -1));

@@ -3,16 +3,21 @@ import type { StreamScene, Wish } from './case';
 import { wasSent, type Evidence, type FoundLoss, type Reading } from './evidence';
 
 export function reasonOfKill(evidence: Evidence, { kind, consumer, server }: FoundLoss): string | null {
-  const { kill, case: scene, before } = evidence;
+  const { kill, case: scene, before, after } = evidence;
   if (kill === null) return null;
   if (wasOnlyInKilledMemory(evidence, null) || wasOnlyInKilledMemory(evidence, consumer)) return 'only in memory';
   const isOnKilled = kill.servers.some((one) => one === server);
   // While it catches up, such a replica discards what the consumers that it knows do not want.
+  const isInterest = scene.retention === 'interest' || after.config?.['retention'] === 'interest';
+  const own = after.replicas.find((one) => one.server === server);
+  const isThinned = after.replicas.some(({ messages }) => messages > (own?.messages ?? Infinity));
   const hasNewConsumers = widensInterest(scene.wish) || scene.readers.some(({ name }) => isInMemory(scene, name));
-  if (kind === 'replica' && isOnKilled && scene.retention === 'interest' && hasNewConsumers)
+  if ((kind === 'replica' || isThinned) && isOnKilled && isInterest && hasNewConsumers)
     return 'a restarted replica of an interest stream did not know its consumers';
   if (kind === 'replica' && isOnKilled && hasForgottenOneOfThree(evidence))
     return 'a server of 2.11 forgot its replica of an updated R3 stream';
+  if (kind === 'replica' && isOnKilled && own?.lastSeq === 0 && scene.storage === 'memory')
+    return 'a restarted replica in memory was not filled again';
   if (consumer === null) return null;
   const killedCopies = holdersOf(before, consumer).filter((one) => kill.servers.includes(one));
   if (isInMemory(scene, consumer) && isOnKilled && killedCopies.length > 1)

@@ -34,14 +34,14 @@ export function lossesIn(evidence: Evidence): readonly FoundLoss[] {
       const text = `the replica on ${server} holds ${messages} and lacks some of ${needed.length}`;
       return { kind: 'replica', consumer: null, server, text };
     }),
-    ...scene.readers.flatMap((reader) => lostPositions(evidence, reader, stored)),
+    ...scene.readers.flatMap((reader) => lostPositions(evidence, reader, needed)),
   ];
 }
 
 function lostPositions(
   evidence: Evidence,
   reader: SceneConsumer,
-  stored: readonly SentMessage[],
+  needed: readonly SentMessage[],
 ): readonly FoundLoss[] {
   const { ledger, after, case: scene } = evidence;
   const { name: consumer } = reader;
@@ -56,7 +56,7 @@ function lostPositions(
     return isNamed ? [] : [{ kind: 'position', consumer, text: `the consumer ${consumer} is gone` }];
   }
 
-  const owed = stored.filter((one) => stateOf(evidence, reader, one, 'end', isSent) === 'needed');
+  const owed = needed.filter((one) => stateOf(evidence, reader, one, 'end', isSent) === 'needed');
   const deliveries = isTarget && wish.kind === 'consumerReset' ? undefined : ledger.deliveries.get(consumer);
   const acked = ledger.published.filter(({ id, seq }) => {
     const delivery = deliveries?.get(id);

@@ -1,7 +1,7 @@
 /** Deals the cases of a seed into rounds. A round has a cluster of its own, on which its cases run side by side. */
 import { Random } from '../asset-config/random';
 import { deck, firstCards, outageCards, peerCards, plain, restoreCards, type Card } from './cards';
-import { shuffled, type PlanCase, type PlainKind } from './case';
+import { shuffled, type Needs, type PlanCase, type PlainKind } from './case';
 
 /**
  * - `crash`: a server is killed just after the requests, and started again with its disk.
@@ -43,8 +43,12 @@ export function dealRounds(seed: number, line: string, count: number) {
     if (pile.length < size) pile.push(...shuffled(random, deck));
     return [...cards, ...pile.splice(0, size - cards.length)];
   };
-  const witnesses = (kind: PlainKind, sizes: readonly number[]) =>
-    sizes.map((size) => plain(kind, size === 3 ? { replicas: [3] } : { replicas: [size], retentions: ['limits'] }));
+  const witnesses = (kind: PlainKind, sizes: readonly number[], ofThree: Needs = {}) =>
+    sizes.map((size) =>
+      plain(kind, size === 3 ? { ...ofThree, replicas: [3] } : { replicas: [size], retentions: ['limits'] }),
+    );
+  // The servers may not evacuate the leader of an interest stream.
+  const evacuated = witnesses('serverEvacuate', [1, 2, 3, 3, 3], { retentions: ['limits', 'workqueue'] });
 
   const ofServers = (['metaStepDown', 'serverReload', 'clientNudge', 'clientClose'] as const).map((kind) =>
     plain(kind),
@@ -53,7 +57,7 @@ export function dealRounds(seed: number, line: string, count: number) {
   const small = [
     roundOf('none', restoreCards),
     roundOf('none', ofServers),
-    roundOf('none', witnesses('serverEvacuate', [1, 2, 3, 3, 3]), true),
+    roundOf('none', evacuated, true),
     roundOf('death', witnesses('serverRemove', [1, 1, 2, 3, 3]), true),
     roundOf('noQuorum', witnesses('metaRescue', [1, 3, 3]), true),
   ];

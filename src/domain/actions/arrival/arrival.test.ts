@@ -149,6 +149,18 @@ describe('the replicas', () => {
     expect(judge(before, { replicas: { n3: holding(201, 200, 0), n1: holding(1, 200) } })).toBe('uneven: 200 on n3');
   });
 
+  it('are not whole until each has reached what another had at the earlier read', () => {
+    const behind = { replicas: { n1: holding(1, 210), n3: holding(1, 203) } };
+    expect(judge(before, behind, behind)).toBe('unknown');
+    expect(judge(before, behind, { replicas: { n1: holding(1, 220), n3: holding(1, 210) } })).toBe('whole');
+  });
+
+  it('are whole if an old one lacks only what it lacked before', () => {
+    const differing = (held: number) => ({ ...before, replicas: { n1: holding(1, 200), n2: holding(1, 200, held) } });
+    expect(judge(differing(180), differing(180))).toBe('whole');
+    expect(judge(differing(180), differing(170))).toBe('uneven: 10 on n2');
+  });
+
   it('are whole if a follower has only reported a removal before its leader', () => {
     const earlier = { replicas: { n1: holding(1, 200), n3: holding(11, 205) } };
     expect(judge(before, earlier, { replicas: { n1: holding(15, 210), n3: holding(30, 220) } })).toBe('whole');

@@ -4,7 +4,7 @@
  *
  * 1. The stream continues from what it held: its sequences have not gone back, and only its settings remove messages.
  * 2. Its consumers have kept their positions, and it holds what they were waiting for and have not received since.
- * 3. No replica has removed more messages than the one that it was copied from.
+ * 3. No replica has removed more messages than the one that it was copied from, and none stays behind.
  *
  * The last two take two reads. The suspected figure comes from the earlier read, and whatever would explain it from the
  * later one, so that the time between two reports can only count in favour of the stream.
@@ -40,7 +40,7 @@ export interface Shortfall {
   readonly consumers: readonly ConsumerModel[];
 }
 
-/** `unknown`: nothing is missing so far, but a consumer has not responded. */
+/** `unknown`: nothing is missing so far, but a consumer has not responded, or a replica is behind. */
 export type Arrival = Shortfall | { readonly kind: 'whole' } | { readonly kind: 'unknown' };
 
 /** Whether somebody has asked for what has become of the stream or of this consumer. */
@@ -65,7 +65,7 @@ export function judgeArrival(
   const uneven = missingFromReplicas(baseline, earlier, later);
   if (uneven !== null) return { ...uneven, consumers };
   if (consumers.length > 0) return { kind: 'consumers', messages: 0, servers: peersOf(later.stream), consumers };
-  return { kind: kept.length < pairs.length ? 'unknown' : 'whole' };
+  return { kind: kept.length < pairs.length || isAnyBehind(earlier, later) ? 'unknown' : 'whole' };
 }
 
 /** Any other consumer may end by itself at any moment, and its application then makes a new one. */
@@ -131,7 +131,12 @@ function missingFromReplicas(
 ): Omit<Shortfall, 'consumers'> | null {
   const source = sourceOf(reporting(later.stream), peersOf(old));
   if (source === undefined) return null;
-  const gaps = reporting(earlier.stream).map(({ server, state }) => ({ server, gap: gapOf(state, source.state) }));
+  const gaps = reporting(earlier.stream).map(({ server, state }) => {
+    // The replicas of an interest stream remove unneeded messages each in their own time, so they can differ beforehand.
+    const [was, sourceWas] = [stateOn(old, server), stateOn(old, source.server)];
+    const usual = was && sourceWas && was.messages !== 0 ? Math.max(gapOf(was, sourceWas), 0) : 0;
+    return { server, gap: gapOf(state, source.state) - usual };
+  });
   const short = gaps.filter(({ gap }) => gap > 0);
   if (short.length === 0) return null;
   const messages = Math.max(...short.map(({ gap }) => gap));
@@ -144,6 +149,16 @@ function reporting({ replicas }: StreamWithState): readonly Reporting[] {
   return replicas.filter(
     (one): one is Reporting => one.server !== null && one.state !== null && one.presence.kind === 'answering',
   );
+}
+
+function stateOn(stream: StreamWithState, server: ServerName): StreamState | undefined {
+  return reporting(stream).find((one) => one.server === server)?.state;
+}
+
+/** Whether a replica has yet to reach a sequence that another had at the earlier read. */
+function isAnyBehind(earlier: ArrivalReading, later: ArrivalReading): boolean {
+  const reached = reporting(earlier.stream).map(({ state }) => state.lastSeq);
+  return reporting(later.stream).some(({ state }) => reached.some((last) => compare(state.lastSeq, last) < 0));
 }
 
 /** The leader, unless it is itself a new replica and older ones are left. */

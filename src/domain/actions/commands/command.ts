@@ -227,11 +227,18 @@ export interface Plan {
   readonly risk?: CrashRisk;
   /** The change is made safe by Limits retention meanwhile. Its request is then one of several, and must not be sent alone. */
   readonly detour?: true;
-  /** A new replica of this interest stream can miss messages that the others keep. Comparing them afterwards shows it. */
-  readonly mayThinNewReplica?: true;
+  /** Why one replica can come to lack messages that the others keep. */
+  readonly mayThinReplica?: readonly ThinningCause[];
   /** Set if the audit stream is required, and is not expected to store the entry. */
   readonly auditOutage?: AuditOutage;
 }
+
+/**
+ * - `newReplica`: a new replica of an interest stream misses messages. Comparing the replicas afterwards shows it.
+ * - `restart`: a server that crashes soon after the change drops messages of an interest stream when it restarts.
+ * - `overLimit`: the stream stays above its limit, at which a replica that is filled anew stops.
+ */
+export type ThinningCause = 'newReplica' | 'restart' | 'overLimit';
 
 /** `notFound`: no known stream has the audit subject. `rejecting`: the latest entry was not stored. */
 export type AuditOutage = 'down' | 'notFound' | 'rejecting';

@@ -72,14 +72,14 @@ function rowHere(
   }
   // The row already shows the target.
   if (isChanging(stream)) return { stream, leads, candidates: [], phase: { kind: 'waits', why: 'changing' } };
-  const risk = risks.of(stream, moveOfOne(stream));
+  const risk = risks.of(stream, moveOfOne(stream, server));
   if (risk !== null && placer.candidates(stream, server).length > 0)
     return { stream, leads, candidates: [], phase: { kind: 'stays', why: { kind: risk } } };
   const candidates = placer.place(stream, server);
   const failed = run?.failed.find(({ stream: key }) => key === stream.key);
   if (failed) return { stream, leads, candidates, phase: { kind: 'failed', outcome: failed.outcome } };
   if (candidates.length > 0) {
-    const detour = risks.takesDetour(stream, moveOfOne(stream));
+    const detour = risks.takesDetour(stream, moveOfOne(stream, server));
     return { stream, leads, candidates, phase: { kind: 'waits', why: readinessOf(stream) }, ...(detour && { detour }) };
   }
   if (stream.config === null) return { stream, leads, candidates, phase: { kind: 'waits', why: 'unread' } };

@@ -7,8 +7,12 @@
  * A change is safe from all the others if the replicas that stay are a quorum of the stream as it will be: the servers then
  * never have to rely on a replica that is still empty. That holds when one replica of an R3 stream moves, or when R3
  * becomes R5. It does not hold when an R1 or R2 stream moves, or when R1 becomes R3.
+ *
+ * A replica of an interest stream deletes what none of its own consumers needs, and the consumers change peers apart from
+ * their stream. On every version, they can leave a replica that is still being copied from. From 2.15 on, they can also
+ * come to a new replica too late, and a leader that is leaving stays the source of the copy although a quorum remains.
  */
-import type { AccountId, DomainName } from '../../base/ids';
+import type { AccountId, DomainName, ServerName } from '../../base/ids';
 import { isAtLeast, parseVersion, type Version } from '../../base/version';
 import type { AccountModel, ClusterModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isResponding } from '../../cluster/model/presence';
@@ -16,6 +20,7 @@ import { quorumOf } from '../../cluster/raft/quorum';
 import type { Plan } from '../commands/command';
 import type { CrashRisk } from '../commands/refusal';
 import { canTakeDetour } from './detour';
+import { leaderOf } from './group';
 import {
   crashSafeMoveSince,
   durableMoveSince,
@@ -23,6 +28,7 @@ import {
   forgetsUpdatedStreams,
   interestCopyFaultSince,
 } from './min-versions';
+import { thinningCauses } from './thinning';
 
 /**
  * Unless a detour avoids it, a run leaves out a stream with any of these, and a single action is refused or, for
@@ -56,14 +62,19 @@ export interface PeerChange {
   /** The number of present replicas that are sure to stay, and the number of all replicas afterwards. */
   readonly kept: number;
   readonly size: number;
+  /** The leader's replica is the one that goes. */
+  readonly takesLeader?: boolean;
   /** The same request turns Interest retention on or off. */
   readonly switchesInterest?: boolean;
   /** The same request changes other settings than the replicas and the placement. */
   readonly changesMore?: boolean;
 }
 
-export function moveOfOne({ replicas, configuredReplicas }: StreamModel): PeerChange {
-  return { kind: 'move', kept: replicas.length - 1, size: configuredReplicas ?? replicas.length };
+/** If it is not yet known `from` which server, it may be the leader's. */
+export function moveOfOne(stream: StreamModel, from?: ServerName): PeerChange {
+  const { replicas, configuredReplicas } = stream;
+  const takesLeader = from === undefined || from === leaderOf(stream);
+  return { kind: 'move', kept: replicas.length - 1, size: configuredReplicas ?? replicas.length, takesLeader };
 }
 
 export function scaling({ replicas }: StreamModel, size: number): PeerChange {
@@ -85,12 +96,13 @@ export function editing(stream: StreamModel, changes: readonly EditedField[], si
   const [replicas, placement, retention] = ['num_replicas', 'placement', 'retention'].map((name) =>
     changes.find(({ field }) => field === name),
   );
-  if (replicas === undefined && placement === undefined) return { kind: 'edit', kept: size, size };
+  // The retention can only be changed between Limits and Interest.
+  const switchesInterest = retention !== undefined;
+  if (replicas === undefined && placement === undefined) return { kind: 'edit', kept: size, size, switchesInterest };
   const isMove = replicas === undefined && placement?.after !== null;
   return {
     ...(isMove ? { kind: 'move', kept: 0, size } : scaling(stream, size)),
-    // The retention can only be changed between Limits and Interest.
-    switchesInterest: retention !== undefined,
+    switchesInterest,
     changesMore: changes.some((change) => change !== replicas && change !== placement),
   };
 }
@@ -110,17 +122,19 @@ export class CopyRisks {
 
   /** The risk that remains after any detour. */
   of(stream: StreamModel, change: PeerChange): CopyRisk | null {
-    return this.takesDetour(stream, change) ? null : this.ofOneRequest(stream, change);
+    const meanwhile = stream.config !== null && this.takesDetour(stream, change) ? stream.config : null;
+    return this.ofOneRequest(meanwhile ? { ...stream, config: { ...meanwhile, retention: 'limits' } } : stream, change);
   }
 
   /** Whether the change needs a detour, and can take one. */
   takesDetour(stream: StreamModel, change: PeerChange): boolean {
-    const { account, config, replicas } = stream;
+    const { account, domain, config, replicas } = stream;
     if (config?.retention !== 'interest' || change.changesMore || !this.#editable.has(account)) return false;
-    // If the replicas that stay are a quorum, the fault needs a crash as well. Scaling up takes the detour all the same.
-    const judged = change.size > replicas.length ? { ...change, kept: 0 } : change;
-    if (this.#ofCopying(stream, judged) !== 'interestAtRisk' || !canTakeDetour(stream)) return false;
-    return this.ofOneRequest({ ...stream, config: { ...config, retention: 'limits' } }, change) === null;
+    // With a quorum in place, the fault of 2.15 needs a crash or an election as well. The detour is taken all the same.
+    const judged =
+      change.size > replicas.length ? { ...change, kept: 0 } : { ...change, takesLeader: change.kind === 'move' };
+    const isNeeded = this.#ofCopying(stream, judged) === 'interestAtRisk';
+    return isNeeded && canTakeDetour(stream) && !this.#anyBefore(domain, durableMoveSince);
   }
 
   /** The risk of making the change with one request, as other tools do. */
@@ -138,19 +152,31 @@ export class CopyRisks {
 
   #ofCopying(
     { domain, config }: StreamModel,
-    { kind, kept, size, switchesInterest = false }: PeerChange,
+    { kind, kept, size, takesLeader = false, switchesInterest = false }: PeerChange,
   ): CopyRisk | null {
-    if (kept >= quorumOf(size)) return null;
-    // Any server of the domain may get the replica or lead the meta group. An unknown version may have any fault.
-    const versions = [...(this.#versions.get(domain) ?? [null])];
-    const anyFrom = (first: Version) => versions.some((version) => version === null || isAtLeast(version, first));
-    const anyBefore = (fixed: Version) => versions.some((version) => !isAtLeast(version, fixed));
     const isInterest = config?.retention === 'interest' || switchesInterest;
-    if (isInterest && anyFrom(interestCopyFaultSince)) return 'interestAtRisk';
+    const hasNewerFault = isInterest && this.#anyFrom(domain, interestCopyFaultSince);
+    if (kept >= quorumOf(size)) return hasNewerFault && takesLeader ? 'interestAtRisk' : null;
+    if (hasNewerFault || (isInterest && kind === 'move')) return 'interestAtRisk';
+    const anyBefore = (fixed: Version) => this.#anyBefore(domain, fixed);
     if (kind === 'scale')
       return anyBefore(kept === 1 ? crashSafeMoveSince : emptyVoteIgnoredSince) ? 'crashDuringScaling' : null;
-    if (size === 1 && anyBefore(durableMoveSince)) return 'onlyCopyAtRisk';
-    return (size === 1 || isInterest) && anyBefore(crashSafeMoveSince) ? 'crashDuringMove' : null;
+    if (size > 1) return null;
+    if (anyBefore(durableMoveSince)) return 'onlyCopyAtRisk';
+    return anyBefore(crashSafeMoveSince) ? 'crashDuringMove' : null;
+  }
+
+  #anyFrom(domain: DomainName, first: Version): boolean {
+    return this.#versionsIn(domain).some((version) => version === null || isAtLeast(version, first));
+  }
+
+  #anyBefore(domain: DomainName, fixed: Version): boolean {
+    return this.#versionsIn(domain).some((version) => !isAtLeast(version, fixed));
+  }
+
+  /** Any server of the domain may get the replica or lead the meta group. An unknown version may have any fault. */
+  #versionsIn(domain: DomainName): readonly (string | null)[] {
+    return [...(this.#versions.get(domain) ?? [null])];
   }
 }
 
@@ -158,19 +184,18 @@ function knownVersion(text: string | null): string | null {
   return text !== null && parseVersion(text) !== null ? text : null;
 }
 
-/** If this change is unsafe, adds a detour to its plan, or the risk that a person has to accept, or refuses it. */
+/** If this change is unsafe, adds a detour to its plan and any risk that a person still has to accept, or refuses it. */
 export function withCopyRisk(plan: Plan, model: ClusterModel, stream: StreamModel, change: PeerChange): Plan {
   // Without access to the account, the plan still gives a person the command to run by hand.
   if (plan.permit.kind === 'refused' && plan.permit.reason !== 'noAccess') return plan;
   const risks = new CopyRisks(model.servers.values(), model.accounts.values());
-  // No single command is safe to run by hand.
-  if (risks.takesDetour(stream, change)) return { ...plan, detour: true, cli: '', olderCli: '' };
   const risk = stream.config === null && change.kind !== 'edit' ? 'configUnread' : risks.of(stream, change);
-  const isCopied = stream.config?.retention === 'interest' && change.kept < change.size;
-  const named: Plan = isCopied ? { ...plan, mayThinNewReplica: true } : plan;
-  if (risk === null) return named;
-  if (isCrashRisk(risk)) return { ...named, risk };
-  return { ...plan, permit: { kind: 'refused', reason: risk } };
+  if (risk !== null && !isCrashRisk(risk)) return { ...plan, permit: { kind: 'refused', reason: risk } };
+  const isDetour = risks.takesDetour(stream, change);
+  const causes = thinningCauses(model, stream, change).filter((cause) => !isDetour || cause !== 'newReplica');
+  const named = { ...plan, ...(risk !== null && { risk }), ...(causes.length > 0 && { mayThinReplica: causes }) };
+  // No single command is safe to run by hand.
+  return isDetour ? { ...named, detour: true, cli: '', olderCli: '' } : named;
 }
 
 /** A risk is accepted for one stream at a time, so a run is refused what a single action may do. */

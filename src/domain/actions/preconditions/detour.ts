@@ -1,23 +1,36 @@
 /*
  * A detour is the way around the fault of interest streams: the stream has Limits retention for as long as its peers
- * change, so that a new replica keeps every message although it has no consumers yet.
+ * change, so that a replica keeps every message although its consumers have not come yet, or have already left.
  */
 import { approximate, type Count, type Limit } from '../../base/count';
 import { isSystemMade } from '../../base/system-streams';
+import { removedFrom } from '../../cluster/losses/compare';
 import type { StreamModel } from '../../cluster/model/cluster-model';
 import { realSettingsOf } from '../../cluster/model/real-settings';
+
+/**
+ * A new replica replays the stream's Raft log, and with Limits retention it stores the messages again that the others
+ * have removed. If they fill it, it takes no more. Servers compact the log at this size.
+ * https://github.com/nats-io/nats-server/blob/v2.14.10/server/jetstream_cluster.go#L3470
+ */
+const longestLog = { messages: 65_536, bytes: 8 * 2 ** 20 };
 
 /**
  * With Limits retention, a stream also keeps what its consumers have acknowledged. It then refuses new messages at a
  * limit, so at least half of each must be free. A limit for each subject would refuse them at once, or discard old ones.
  */
 export function canTakeDetour(stream: StreamModel): boolean {
-  const { key, config, state } = stream;
+  const { key, config, state, replicas } = stream;
   if (config === null || state === null || config.sealed || isSystemMade(key)) return false;
   if (realSettingsOf(stream) !== null || config.maxMessagesPerSubject !== 'unlimited') return false;
-  return isHalfFree(state.messages, config.maxMessages) && isHalfFree(state.bytes, config.maxBytes);
+  const replayed = replicas.length > 1 ? Math.min(removedFrom(state), longestLog.messages) : 0;
+  return (
+    hasRoom(state.messages, replayed, config.maxMessages) &&
+    hasRoom(state.bytes, replayed > 0 ? longestLog.bytes : 0, config.maxBytes)
+  );
 }
 
-function isHalfFree(used: Count, limit: Limit): boolean {
-  return limit === 'unlimited' || approximate(used) <= approximate(limit) / 2;
+function hasRoom(used: Count, replayed: number, limit: Limit): boolean {
+  if (limit === 'unlimited') return true;
+  return approximate(used) <= approximate(limit) / 2 && approximate(used) + replayed <= approximate(limit);
 }

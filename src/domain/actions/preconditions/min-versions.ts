@@ -56,6 +56,14 @@ export function forgetsUpdatedStreams(version: string | null): boolean {
 }
 
 /**
+ * Until 2.15, such a crash instead makes the replica of an interest stream drop messages that one consumer has
+ * acknowledged and another still needs. It was seen on 2.12.15 and 2.14.10.
+ */
+export function thinsUpdatedStreams(version: string | null): boolean {
+  return isAtLeast(version, updateKeptSince) && !isAtLeast(version, crashSafeMoveSince);
+}
+
+/**
  * From this version on, including its pre-releases, a new replica of an interest stream can run without the stream's
  * consumers and discard messages as unwanted. No fixed version is known: 2.15.4 still does it.
  * https://github.com/nats-io/nats-server/blob/v2.15.3/server/jetstream_cluster.go#L10858

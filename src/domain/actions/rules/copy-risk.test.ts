@@ -68,13 +68,13 @@ describe('moving a replica', () => {
     ['2.15.0-RC.1', 'interest', 2, 'refused: interestAtRisk'],
     ['2.15.3', 'interest', 2, 'refused: interestAtRisk'],
     ['2.16.0', 'interest', 1, 'refused: interestAtRisk'],
-    ['2.15.3', 'interest', 3, 'safe'],
+    ['2.15.3', 'interest', 3, 'refused: interestAtRisk'],
     ['2.15.3', 'limits', 1, 'safe'],
     ['2.15.3', 'workqueue', 1, 'safe'],
     ['2.14.10', 'limits', 2, 'safe'],
     ['2.14.10', 'interest', 3, 'safe'],
-    ['2.14.10', 'interest', 2, 'crashDuringMove'],
-    ['2.14.10', 'interest', 1, 'crashDuringMove'],
+    ['2.14.10', 'interest', 2, 'refused: interestAtRisk'],
+    ['2.9.10', 'interest', 1, 'refused: interestAtRisk'],
     ['2.12.15', 'limits', 1, 'crashDuringMove'],
     ['2.10.9', 'workqueue', 1, 'crashDuringMove'],
     ['2.10.8', 'limits', 1, 'refused: onlyCopyAtRisk'],
@@ -92,9 +92,10 @@ describe('moving a replica', () => {
   });
 
   it('keeps the servers from evacuating an interest stream by themselves', () => {
-    const evacuate = (replicas: number) =>
-      verdict(cluster('2.15.3', 'interest', replicas), { kind: 'serverEvacuate', domain, server: n1 });
-    expect([evacuate(2), evacuate(3)]).toEqual(['refused: interestAtRisk', 'safe']);
+    const evacuate = (replicas: number, server: string) =>
+      verdict(cluster('2.15.3', 'interest', replicas), { kind: 'serverEvacuate', domain, server: serverName(server) });
+    expect([evacuate(2, 'n2'), evacuate(3, 'n1')]).toEqual(['refused: interestAtRisk', 'refused: interestAtRisk']);
+    expect(evacuate(3, 'n2')).toBe('safe');
   });
 
   it('waits until the retention is known', () => {
@@ -132,6 +133,7 @@ describe('the editor', () => {
 
   it('takes a new placement as a move of every replica', () => {
     expect(edit(cluster('2.15.3', 'interest', 3), placed)).toBe('refused: interestAtRisk');
+    expect(edit(cluster('2.12.15', 'interest', 3), placed)).toBe('refused: interestAtRisk');
     expect(edit(cluster('2.15.3', 'limits', 3), placed)).toBe('safe');
     expect(edit(cluster('2.14.10', 'limits', 1), placed)).toBe('crashDuringMove');
   });
@@ -169,14 +171,14 @@ describe('the editor', () => {
 
 describe('servers of several versions', () => {
   it('have the faults of each, as during an upgrade', () => {
-    expect(move(withServer(cluster('2.14.10', 'interest', 2), 'n6', { version: '2.15.3' }))).toBe(
+    expect(scale(withServer(cluster('2.14.10', 'interest', 2), 'n6', { version: '2.15.3' }), 4)).toBe(
       'refused: interestAtRisk',
     );
     expect(move(withServer(cluster('2.15.3', 'limits', 1), 'n6', { version: '2.14.10' }))).toBe('crashDuringMove');
   });
 
   it('have every fault if a version is unknown', () => {
-    expect(move(withServer(cluster('2.14.10', 'interest', 2), 'n6', { version: null }))).toBe(
+    expect(scale(withServer(cluster('2.14.10', 'interest', 2), 'n6', { version: null }), 4)).toBe(
       'refused: interestAtRisk',
     );
   });

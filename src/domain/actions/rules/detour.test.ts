@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import type { ReportedStreamConfig } from '../../replies/jsz';
 import { planSpread } from '../balance/spread';
 import { defaultMaxAge } from '../commands/action';
@@ -16,6 +16,7 @@ const [domain, account, n1] = [domainName(''), accountId('APP'), serverName('n1'
 const stream = streamKey(domain, account, streamName('S'));
 const names = ['n1', 'n2', 'n3', 'n4'];
 const move = { kind: 'streamMove', stream, from: n1 } as const;
+const queue = { retention: 'workqueue' } as const;
 const interest = { retention: 'interest' } as const;
 
 /** Three streams of 100 messages and 1,024 bytes, in an account that Conclave can edit. */
@@ -40,7 +41,9 @@ const planOf = (model: ClusterModel, command: Command = move) =>
 
 function way(model: ClusterModel, command?: Command): string {
   const { permit, risk, detour } = planOf(model, command);
-  return permit.kind === 'refused' ? `refused: ${permit.reason}` : detour ? 'detour' : (risk ?? 'direct');
+  return permit.kind === 'refused'
+    ? `refused: ${permit.reason}`
+    : [detour && 'detour', risk].filter(Boolean).join(' with ') || 'direct';
 }
 
 it.each([
@@ -51,7 +54,8 @@ it.each([
   ['2.15.3', { ...interest, maxMessagesPerSubject: 1000 }, 'refused: interestAtRisk'],
   ['2.15.3', { ...interest, sealed: true }, 'refused: interestAtRisk'],
   ['2.15.3', {}, 'direct'],
-  ['2.14.10', interest, 'crashDuringMove'],
+  ['2.14.10', interest, 'detour with crashDuringMove'],
+  ['2.10.8', interest, 'refused: interestAtRisk'],
 ])('on %s, an R1 stream with %j moves by %s, also in runs', (version, config, expected) => {
   const model = cluster(version, config);
   expect(way(model)).toBe(expected);
@@ -70,8 +74,78 @@ it('a plan with a detour gives no command to run by hand, and the servers may no
 
 it('a plan that copies an interest stream without a detour says that the new replica can miss messages', () => {
   const names = (config: Partial<ReportedStreamConfig>) =>
-    planOf(cluster('2.14.10', config, ['n1', 'n2'])).mayThinNewReplica;
-  expect([names(interest), names({})]).toEqual([true, undefined]);
+    planOf(cluster('2.14.10', config, ['n1', 'n2', 'n3'])).mayThinReplica;
+  expect([names(interest), names({})]).toEqual([['newReplica'], undefined]);
+});
+
+it.each([
+  ['2.14.10', 2, ['restart']],
+  ['2.12.3', 2, ['restart']],
+  ['2.14.10', 1, undefined],
+  ['2.10.27', 2, undefined],
+  ['2.15.3', 2, undefined],
+])('on %s, an updated interest stream with %i consumers can be thinned by %j', (version, consumers, causes) => {
+  const model = withRow(cluster(version, interest, ['n1', 'n2']), ({ state }) => ({ state: { ...state!, consumers } }));
+  expect(planOf(model).mayThinReplica).toEqual(causes);
+});
+
+it.each([
+  ['2.14.10', 'detour'],
+  ['2.11.17', 'detour with crashAfterUpdate'],
+  ['2.10.27', 'detour'],
+  ['2.9.10', 'refused: interestAtRisk'],
+])('on %s, an R2 interest stream moves by %s', (version, expected) => {
+  expect(way(cluster(version, interest, ['n1', 'n2']))).toBe(expected);
+});
+
+it('on 2.15, a replica of an R3 interest stream moves by a detour, and only a follower can do without', () => {
+  const ways = (config: Partial<ReportedStreamConfig>) =>
+    ['n1', 'n2'].map((from) => way(cluster('2.15.3', config, ['n1', 'n2', 'n3']), { ...move, from: serverName(from) }));
+  expect(ways(interest)).toEqual(['detour', 'detour']);
+  expect(ways({ ...interest, sealed: true })).toEqual(['refused: interestAtRisk', 'direct']);
+});
+
+it('a replicated stream needs room for the removed messages that a new replica replays', () => {
+  const wayWith = (config: Partial<ReportedStreamConfig>, removed: number, on = ['n1', 'n2']) =>
+    way(
+      withRow(cluster('2.15.3', { ...interest, ...config }, on), ({ state }) => ({
+        state: { ...state!, lastSeq: 100 + removed },
+      })),
+    );
+  const refused = 'refused: interestAtRisk';
+  expect([wayWith({ maxMessages: 300 }, 200), wayWith({ maxMessages: 300 }, 201)]).toEqual(['detour', refused]);
+  expect([wayWith({ maxMessages: 70_000 }, 1e6), wayWith({ maxMessages: 300 }, 1e6, ['n1'])]).toEqual([
+    'detour',
+    'detour',
+  ]);
+  expect([wayWith({ maxBytes: 9e6 }, 1), wayWith({ maxBytes: 8e6 }, 1)]).toEqual(['detour', refused]);
+});
+
+function withRow(model: ClusterModel, change: (row: StreamModel) => Partial<StreamModel>): ClusterModel {
+  const row = model.streams.get(stream)!;
+  return { ...model, streams: new Map([[stream, { ...row, ...change(row) }]]) };
+}
+
+it('a replica of an R3 interest stream does not move while another is down', () => {
+  const withOneDown = (config: Partial<ReportedStreamConfig>) =>
+    withRow(cluster('2.14.10', config, ['n1', 'n2', 'n3']), ({ replicas }) => ({
+      replicas: replicas.map((one) => (one.server === 'n3' ? { ...one, presence: { kind: 'neverHeard' } } : one)),
+    }));
+  expect([way(withOneDown(interest)), way(withOneDown({}))]).toEqual(['refused: othersIncomplete', 'direct']);
+});
+
+it.each([
+  ['2.14.10', interest, 1, true],
+  ['2.14.10', interest, 2, true],
+  ['2.14.10', interest, 3, false],
+  ['2.14.10', {}, 2, false],
+  ['2.15.3', interest, 2, false],
+  ['2.11.17', queue, 1, true],
+  ['2.12.15', queue, 1, false],
+])('on %s with %j, cancelling the move of an R%i stream can remove messages: %s', (version, config, size, removes) => {
+  const model = withRow(cluster(version, config, names.slice(0, size + 1)), () => ({ configuredReplicas: size }));
+  const plan = planOf(model, { kind: 'streamCancelMove', stream });
+  expect([plan.permit.kind, plan.removes]).toEqual(['allowed', removes ? { atLeast: 0, atMost: null } : undefined]);
 });
 
 it('scaling up takes a detour also if the replicas that stay are a quorum, and does without if it cannot', () => {

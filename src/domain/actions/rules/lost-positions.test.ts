@@ -41,6 +41,12 @@ it.each<[string, Command, string, readonly string[] | undefined]>([
   ['scaling down on 2.15', { kind: 'streamScale', stream, replicas: 1 }, '2.15.3', undefined],
   ['scaling up', { kind: 'streamScale', stream, replicas: 5 }, '2.14.10', undefined],
   ['moving a replica', { kind: 'streamMove', stream, from: n3 }, '2.14.10', undefined],
+  [
+    'moving a replica where a crash forgets updated streams',
+    { kind: 'streamMove', stream, from: n3 },
+    '2.11.17',
+    servers,
+  ],
 ])('%s names the consumers that can lose their position', (_, command, version, names) => {
   expect(lostBy(command, version)).toEqual(names);
 });

@@ -1,10 +1,13 @@
 import type { ConsumerKey, ServerName, StreamKey } from '../../base/ids';
 import type { Version } from '../../base/version';
-import type { ClusterModel, ConsumerModel, StreamModel } from '../../cluster/model/cluster-model';
+import type { ClusterModel, ConsumerModel, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
 import { consumersOf } from '../../cluster/model/stream-consumers';
 import { expiresSooner } from '../../config/removal/consumers';
 import { allServersSupport, type PermitContext } from '../commands/action';
 import type { Plan } from '../commands/command';
+import type { PreflightResult } from '../commands/preflight';
+import { cancelMaySkipDeliveries } from '../preconditions/cancel-risk';
+import { forgetsUpdatedStreams } from '../preconditions/min-versions';
 import { isOn, type PeerIdentity } from './server-loss';
 
 /**
@@ -20,7 +23,7 @@ export function withLostPositions(plan: Plan, model: ClusterModel, context: Perm
 }
 
 function lostPositions(plan: Plan, model: ClusterModel, { preflight }: PermitContext): readonly ConsumerKey[] {
-  const { command, effect, basis } = plan;
+  const { command } = plan;
   if (command.kind === 'consumerUpdate') {
     const edit = preflight?.kind === 'consumerAgainst' ? preflight.edit : undefined;
     return edit?.before && expiresSooner(edit.before, edit.after) ? [command.consumer] : [];
@@ -32,14 +35,40 @@ function lostPositions(plan: Plan, model: ClusterModel, { preflight }: PermitCon
   }
   if (command.kind === 'streamPeerRemove')
     return byPeerRemoval(model, model.streams.get(command.stream), { server: command.server, peer: null });
+  if (command.kind === 'streamCancelMove') {
+    const stream = model.streams.get(command.stream);
+    return stream && cancelMaySkipDeliveries(model, stream) ? keysOf(consumersOf(model, stream.key)) : [];
+  }
   if (!('stream' in command)) return [];
+  const isUpdate = ['streamUpdate', 'streamScale', 'streamMove'].includes(command.kind);
+  const forgotten = isUpdate ? onForgetfulServer(model, command.stream) : [];
+  return [...new Set([...forgotten, ...byScalingDown(plan, command.stream, model, preflight)])];
+}
+
+/** A server that forgets an updated stream in a crash also deletes the consumers that it alone holds. */
+function onForgetfulServer(model: ClusterModel, stream: StreamKey): readonly ConsumerKey[] {
+  // A stream without other replicas has a risk of its own.
+  if ((model.streams.get(stream)?.replicas.length ?? 0) < 2) return [];
+  const isForgetful = ({ server }: ReplicaModel) =>
+    forgetsUpdatedStreams((server && model.servers.get(server)?.version) ?? null);
+  const isExposed = ({ replicas, config }: ConsumerModel) =>
+    config?.durable !== false && replicas.length === 1 && replicas.every(isForgetful);
+  return keysOf(consumersOf(model, stream).filter(isExposed));
+}
+
+function byScalingDown(
+  { effect, basis }: Plan,
+  stream: StreamKey,
+  model: ClusterModel,
+  preflight: PreflightResult | undefined,
+) {
   const comparison = preflight?.kind === 'streamAgainst' ? preflight.comparison : null;
   const size = effect.kind === 'replicasChange' ? effect.to : comparison?.moves === true ? comparison.replicas : null;
   const dropped = basis.members.length - (size ?? Infinity);
   if (dropped <= 0 || allServersSupport(model, consumersMigrateSince)) return [];
   // The servers choose which replicas go, and keep the leader's.
   const followers = basis.members.filter((server) => server !== basis.leader);
-  return keysOf(confinedTo(model, command.stream, followers, dropped));
+  return keysOf(confinedTo(model, stream, followers, dropped));
 }
 
 /** Older servers can place every consumer of the stream anew, so one on a live server may start again elsewhere. */

@@ -13,6 +13,7 @@ import { accountAndDomainOf } from '../commands/account-of';
 import type { PermitContext } from '../commands/action';
 import type { Command, Plan } from '../commands/command';
 import { noPreflightResult, type PreflightResult } from '../commands/preflight';
+import { cancelMayRemove } from '../preconditions/cancel-risk';
 
 type Purge = Pick<Extract<Command, { kind: 'streamPurge' }>, 'filter' | 'upToSequence' | 'keep'>;
 
@@ -28,6 +29,10 @@ function removalIn({ command, effect }: Plan, model: ClusterModel, context: Perm
   if (command.kind === 'streamPurge') return purgeRemoval(command, preflight);
   if (command.kind === 'streamDelete') return purgeRemoval(everything, preflight);
   if (command.kind === 'messageDelete') return { atLeast: 1, atMost: 1 };
+  if (command.kind === 'streamCancelMove') {
+    const stream = model.streams.get(command.stream);
+    return stream && cancelMayRemove(model, stream) ? uncounted : undefined;
+  }
   // What a dead server holds cannot be read.
   if (effect.kind === 'serverGoes')
     return effect.lost.length + effect.unknownAccounts.length > 0 ? uncounted : undefined;

@@ -75,7 +75,7 @@ function refusal(model: ClusterModel, command: ServerEvacuate, context: PermitCo
   const rows = rowsOf(model, command);
   // One request for the whole server takes no detour.
   const risks = new CopyRisks(model.servers.values(), []);
-  const [risk] = rows.flatMap(({ stream }) => risks.ofOneRequest(stream, moveOfOne(stream)) ?? []);
+  const [risk] = rows.flatMap(({ stream }) => risks.ofOneRequest(stream, moveOfOne(stream, name)) ?? []);
   if (risk !== undefined) return risk;
   const phases = rows.map(({ phase }) => phase);
   // The server has more streams than have been loaded.

@@ -17,6 +17,7 @@ import { noPreflightResult, type PreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { editing, withCopyRisk } from '../preconditions/copy-risk';
 import { basisOf, isChanging, isCopied, peersOf } from '../preconditions/group';
+import { withOverLimit } from '../preconditions/thinning';
 import { administrationRefusal } from './administration';
 import { assetPlan, configRefusal, type AssetParts } from './asset';
 import { forwardsToServers } from './forwarding';
@@ -63,8 +64,10 @@ export const streamUpdate: Action<StreamUpdateCommand> = {
         comparison?.body == null ? null : { tokens: ['STREAM', 'UPDATE', stream?.name ?? ''], body: comparison.body },
       cli: comparison?.cli ?? '',
     });
-    const change = stream && comparison && editing(stream, comparison.changes, comparison.replicas);
-    return change ? withCopyRisk(plan, model, stream, change) : plan;
+    if (!stream || comparison === null) return plan;
+    const judged = withCopyRisk(plan, model, stream, editing(stream, comparison.changes, comparison.replicas));
+    const edit = context.preflight?.kind === 'streamAgainst' ? context.preflight.edit : undefined;
+    return edit ? withOverLimit(judged, stream, edit.after) : judged;
   },
   verdict: (model, { basis, effect }, { stream: key }, preflight): Verification => {
     const verdict = verifyConfig(preflight, basis.asked);

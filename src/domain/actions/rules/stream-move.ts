@@ -1,6 +1,7 @@
 import type { ServerName } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isInService } from '../../cluster/model/presence';
 import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import {
   allServersSupport,
@@ -41,7 +42,7 @@ export const streamMove: Action<Move> = {
         natsRequest(subject, body),
       ),
     };
-    return stream ? withCopyRisk(plan, model, stream, moveOfOne(stream)) : plan;
+    return stream ? withCopyRisk(plan, model, stream, moveOfOne(stream, command.from)) : plan;
   },
   verdict: (model, plan, { stream, from, tag }): Verification => {
     const verdict = verifyReplicas(model.streams.get(stream), from);
@@ -114,6 +115,9 @@ function refusal(
   const replica = stream.replicas.find(({ server }) => server === command.from);
   if (!replica) return 'notACopy';
   if (replica.presence.kind !== 'answering') return 'copySilent';
+  // An interest stream moves safely only while the replicas that stay can take over from the one that leaves.
+  if (stream.config?.retention === 'interest' && !stream.replicas.every(({ presence }) => isInService(presence)))
+    return 'othersIncomplete';
   if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
   if (command.tag !== undefined && effect.tags === 'versionTooOld') return 'versionTooOld';
   return effect.candidates.length > 0 ? null : 'noRoomElsewhere';

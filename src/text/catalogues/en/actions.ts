@@ -167,7 +167,7 @@ export default {
     dataUnread:
       'The change was made, but Conclave could not compare every replica and consumer with the stream as it was. Check the stream.',
     settingsLeft:
-      'The stream still has temporary settings. When its replicas are in sync, use “Set back temporary settings” on its page.',
+      'The stream may still have temporary settings. If so, wait until its replicas are in sync, and use “Set back temporary settings” on its page.',
     holdsLess:
       'The stream exists with its configuration, but contains less than the backup. Re-create any missing consumers: a server can delete them about 30 seconds after it starts.',
     fieldsDropped:

@@ -31,7 +31,8 @@ export default {
   consumerCount_other: '{{count}} consumers',
   lead: 'Downloads the entire stream as one file of up to {{limit}}, over the connection to account {{account}}. The stream stays available during the backup.',
   consumers: 'Include consumers',
-  consumersHint: 'Saves each consumer’s position so that it resumes there after a restore.',
+  consumersHint:
+    'Saves each consumer’s position so that it resumes there after a restore. From nats-server 2.15 on, one with outstanding acks may resume at its ack floor.',
   check: 'Check the stream first',
   checkHint:
     'The server checks all messages for corruption before it sends any data. It reports no progress during the check.',

@@ -30,6 +30,10 @@ export default {
       'Another tool can lose messages with this change, because the fault is in the servers. A command or file from here does not avoid it.',
     newReplica:
       'With Interest retention, a new replica can miss messages that the others keep, above all if a server crashes meanwhile. Conclave compares the replicas afterwards.',
+    restart:
+      'On this version of nats-server, a server that crashes in the minute after this change can drop messages from its replica that one consumer has acknowledged and another still needs. The other replicas keep them.',
+    overLimit:
+      'The stream holds more than this limit, and can keep it because it discards new messages. Until it is within the limit, a replica that is added or rebuilt stops there, and lacks the newest messages.',
     crashDuringMove:
       'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move, or its new server in the minute after it, even with an intact disk.',
     crashDuringScaling:
@@ -41,7 +45,7 @@ export default {
     title: 'Conclave changes the stream’s settings meanwhile',
     streams_one: '{{count}} stream gets temporary settings, to move safely',
     streams_other: '{{count}} streams get temporary settings, to move safely',
-    how: 'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would discard messages. So Conclave sets the retention to Limits, makes the change, and sets it back. Meanwhile the stream also keeps acknowledged messages, and if they fill it, it refuses new ones.',
+    how: 'With Interest retention, a replica would be without its consumers during this change, and would discard messages. So Conclave sets the retention to Limits, makes the change, and sets it back. Until then the stream also keeps messages that no consumer needs, and if they fill it, it refuses new ones.',
     interrupted: 'If Conclave is stopped in between, a finding says what is left to do.',
     setBack: 'Set back temporary settings…',
   },

@@ -21,7 +21,7 @@ export default {
   onlyCopyAtRisk:
     'Before nats-server 2.10.9, a server that crashes within two minutes of receiving a moved replica restarts without its messages, and an R1 stream has no other replica. Upgrade the servers, or back up the stream and add replicas first.',
   interestAtRisk:
-    'On nats-server 2.15 and newer, the new replicas of a stream with Interest retention would start without its consumers and discard messages. Conclave avoids that by using Limits retention meanwhile, but cannot here. It needs access to the account, half of the stream’s limits on messages and bytes free, no limit for each subject, and an edit that changes nothing else. Sealed streams and those that the servers create have no safe way: back them up, and restore them where you need them.',
+    'With Interest retention, a replica would be without its consumers during this change, and would discard messages. Conclave avoids that by using Limits retention meanwhile, but cannot here. It needs nats-server 2.10.9 or newer, access to the account, half of the stream’s limits on messages and bytes free, and room in them for its recent messages, no limit for each subject, and an edit that changes nothing else. With three or more replicas, a follower can move without that, so let the leader step down first. Otherwise, sealed streams and those that the servers create have no safe way: back them up, and restore them where you need them.',
   crashDuringMove:
     'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move. Back up such a stream, and move it from its own page.',
   crashDuringScaling:

@@ -8,6 +8,8 @@ export default {
   uncounted: 'Can permanently delete an unknown number of messages.',
   why: {
     streamUpdate: 'The new settings also apply to the messages that are already stored.',
+    streamCancelMove:
+      'Before nats-server 2.15, a stream’s consumers move apart from it, so its old replica can delete messages that they still need. Cancelling keeps that replica and discards the new one. Compare their message counts on the stream’s page first.',
     consumerCreate:
       'The stream uses Interest retention and has no consumer yet. From now on, it keeps only the messages that this consumer needs.',
     consumerUpdate:
@@ -23,5 +25,9 @@ export default {
     'Consumer {{consumers}} can lose its position, because it is not replicated on all of the stream’s servers. It can then skip messages or deliver them again.',
   positions_other:
     'Consumers {{consumers}} can lose their positions, because they are not replicated on all of their stream’s servers. They can then skip messages or deliver them again.',
+  skips_one:
+    'On nats-server 2.11, consumer {{consumers}} can skip the messages that clients asked for while the move was stuck.',
+  skips_other:
+    'On nats-server 2.11, consumers {{consumers}} can skip the messages that clients asked for while the move was stuck.',
   expires: 'Once the consumer has been inactive for its inactive threshold, the server deletes it with its position.',
 } as const;

@@ -25,7 +25,8 @@ export default {
   consumerCount_other: '{{count}} 个消费者',
   lead: '通过与账户 {{account}} 的连接，将整个流下载为一个文件，最大 {{limit}}。备份期间流仍可使用。',
   consumers: '包含消费者',
-  consumersHint: '保存每个消费者的位置，以便恢复后从该处继续。',
+  consumersHint:
+    '保存每个消费者的位置，以便恢复后从该处继续。从 nats-server 2.15 起，有待确认消息的消费者可能从其确认下限继续。',
   check: '先检查流',
   checkHint: '服务器在发送数据前会检查所有消息是否损坏，检查期间不报告进度。',
   memory: '此流使用内存存储。2.15 之前的服务器只能备份使用文件存储的流。',

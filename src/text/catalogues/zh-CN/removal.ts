@@ -5,6 +5,8 @@ export default {
   uncounted: '可能永久删除消息，数量未知。',
   why: {
     streamUpdate: '新设置同样适用于已存储的消息。',
+    streamCancelMove:
+      '在 nats-server 2.15 之前，流的消费者与流分开迁移，因此旧副本可能删除它们仍需要的消息。取消操作会保留该副本并丢弃新副本。请先在流的页面比较它们的消息数。',
     consumerCreate: '此流的保留策略为“兴趣”，且尚无消费者。此后它只保留此消费者需要的消息。',
     consumerUpdate: '此流只把消息保留到消费者处理完为止。采用新设置后，此消费者可能放弃尚未确认的消息。',
     consumerDelete: '此流的保留策略为“兴趣”，因此不会保留其他消费者都不需要的消息。',
@@ -14,5 +16,6 @@ export default {
   needsRight: '此更改会删除消息，因此需要清除消息的权限。',
   positions_other:
     '消费者 {{consumers}} 并未在流的所有服务器上都有副本，因此可能丢失消费位置，进而跳过或重复投递消息。',
+  skips_other: '在 nats-server 2.11 上，消费者 {{consumers}} 可能跳过迁移停滞期间客户端请求过的消息。',
   expires: '消费者的不活跃时间达到其阈值后，服务器会将其连同消费位置一起删除。',
 } as const;

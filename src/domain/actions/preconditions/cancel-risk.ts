@@ -1,0 +1,38 @@
+/** What cancelling a move can lose, because older servers move a stream's consumers apart from the stream. */
+import { parseVersion } from '../../base/version';
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
+import { quorumOf } from '../../cluster/raft/quorum';
+import { allServersSupport } from '../commands/action';
+import { crashSafeMoveSince } from './min-versions';
+
+export function cancelMayRemove(model: ClusterModel, stream: StreamModel): boolean {
+  const retention = stream.config?.retention;
+  if (retention === 'interest') return mayReturnToEmptiedReplica(model, stream);
+  return retention === 'workqueue' && cancelMaySkipDeliveries(model, stream);
+}
+
+/**
+ * Before 2.15, the consumers leave the old servers without waiting for the copy, and an old replica of an interest
+ * stream then deletes its messages. Cancelling keeps that replica and discards the new one.
+ * https://github.com/nats-io/nats-server/blob/v2.14.10/server/jetstream_cluster.go#L9104
+ */
+function mayReturnToEmptiedReplica(model: ClusterModel, { replicas, configuredReplicas: size }: StreamModel): boolean {
+  if (size === null || allServersSupport(model, crashSafeMoveSince)) return false;
+  const leaving = replicas.length - size;
+  return leaving > 0 && size - leaving < quorumOf(size);
+}
+
+/**
+ * While the new server of an R1 stream is down, its consumers have no quorum to record a delivery. On 2.11, they pass
+ * the messages that clients pull meanwhile, and do not return to them after the move is cancelled.
+ */
+export function cancelMaySkipDeliveries(
+  { servers }: ClusterModel,
+  { replicas, configuredReplicas }: StreamModel,
+): boolean {
+  const isFaulty = ({ server }: StreamModel['replicas'][number]) => {
+    const version = parseVersion((server && servers.get(server)?.version) ?? '');
+    return version?.major === 2 && version.minor === 11;
+  };
+  return configuredReplicas === 1 && replicas.some(isFaulty);
+}

@@ -1,0 +1,33 @@
+/** How a change can leave one replica without messages that the others keep. A plan names these, and goes ahead. */
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
+import { exceeds } from '../../config/stream/context';
+import type { StreamConfig } from '../../config/stream/fields';
+import type { Plan, ThinningCause } from '../commands/command';
+import { thinsUpdatedStreams } from './min-versions';
+
+interface Change {
+  readonly kept: number;
+  readonly size: number;
+  readonly switchesInterest?: boolean;
+}
+
+export function thinningCauses(
+  { servers }: ClusterModel,
+  { config, state, replicas }: StreamModel,
+  { kept, size, switchesInterest = false }: Change,
+): readonly ThinningCause[] {
+  if (config?.retention !== 'interest' && !switchesInterest) return [];
+  const isFaulty = replicas.some(({ server }) => thinsUpdatedStreams((server && servers.get(server)?.version) ?? null));
+  return [
+    ...(kept < size ? (['newReplica'] as const) : []),
+    ...(isFaulty && size > 1 && (state?.consumers ?? 2) > 1 ? (['restart'] as const) : []),
+  ];
+}
+
+/** A stream that discards new messages does not remove old ones to meet a lower limit. */
+export function withOverLimit(plan: Plan, { state }: StreamModel, { discard, maxMsgs, maxBytes }: StreamConfig): Plan {
+  const isOver = state !== null && (exceeds(state.messages, maxMsgs) || exceeds(state.bytes, maxBytes));
+  return discard === 'new' && isOver
+    ? { ...plan, mayThinReplica: [...(plan.mayThinReplica ?? []), 'overLimit'] }
+    : plan;
+}
