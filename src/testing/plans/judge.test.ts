@@ -235,6 +235,14 @@ describe('kills', () => {
     expect([short('n4', named), short('n4', {}), short('n1', named)].map(({ length }) => length)).toEqual([0, 1, 1]);
   });
 
+  it('holds a stream that 2.11 has forgotten against an outcome only if its server was back by then', () => {
+    const story = { kill: crash, plan: { risk: 'crashAfterUpdate' } } as const;
+    const evidence = { ...evidenceOf({ kind: 'streamScale', replicas: 1 }, story), version: '2.11.17' };
+    const after = { config: null, ids: [], replicas: [], failure: 'timeout' };
+    const endedAt = (ended: number) => judge({ ...evidence, after, times: { ...evidence.times, ended } }).breaches;
+    expect([endedAt(5000).length, endedAt(9000).length]).toEqual([0, 1]);
+  });
+
   it('does not let a move be verified after such a loss', () => {
     expect(broken(move, { ...emptied, scene: { storage: 'memory' } })).toEqual(['verifiedAfterLoss']);
   });

@@ -87,10 +87,12 @@ function isStillCopying({ outcome, kill, after, case: scene }: Evidence, { kind,
 }
 
 /** What the killed server alone has lost shows only when it is back. Conclave cannot know of later acknowledgements. */
-function couldBeSeen({ kill, times, after }: Evidence, loss: FoundLoss): boolean {
+function couldBeSeen({ kill, times, after, version }: Evidence, loss: FoundLoss): boolean {
   if (loss.kind === 'recentAcks') return false;
   const places = loss.server === undefined ? holdersOf(after, loss.consumer) : [loss.server];
-  const isOnKilled = places.length > 0 && places.every((server) => kill?.servers.includes(server));
+  // On 2.11, a stream that no server lists any more was last on the one that crashed and forgot it.
+  const isForgotten = version.startsWith('2.11.') && after.failure !== undefined && after.replicas.length === 0;
+  const isOnKilled = isForgotten || (places.length > 0 && places.every((server) => kill?.servers.includes(server)));
   return !isOnKilled || times.ended > (kill?.backAt ?? Infinity);
 }
 
