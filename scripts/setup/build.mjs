@@ -1,10 +1,10 @@
 // @ts-check
-import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { relative } from 'node:path';
+import { fingerprint, isTestCode, listFiles } from './checkout.mjs';
 import { cacheDirectory, root, runPackage } from './run.mjs';
 
-/** All inputs of a build. */
+/** All inputs of a build are among these. */
 const inputs = [
   'src',
   'public',
@@ -18,6 +18,8 @@ const inputs = [
   'package.json',
   'package-lock.json',
 ];
+
+export const buildInputs = () => inputs.flatMap(listFiles).filter((file) => !isTestCode(file));
 
 /** @typedef {{ args: readonly string[], directory: string }} BuildVariant arguments of `vite build`, and its output */
 
@@ -39,9 +41,9 @@ export const serviceProgram = `${serviceBuild.directory}/conclave.js`;
  * @returns {Promise<boolean>} whether it was built
  */
 export async function ensureBuild({ args, directory }) {
-  const source = `${fingerprint(inputs)} ${buildName()}`;
+  const source = `${fingerprint(buildInputs())} ${buildName()}`;
   // Covers the output too, so that files from a manual `vite build` are never packed.
-  const state = () => `${source} ${fingerprint([relative(root, directory)])}`;
+  const state = () => `${source} ${fingerprint(listFiles(relative(root, directory)))}`;
   const stamp = `${directory}.sha256`;
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === state()) return false;
   const { code, output } = await runPackage(
@@ -57,24 +59,5 @@ export async function ensureBuild({ args, directory }) {
 
 /** Pages and engines communicate only within one build, so the name changes with every change to the source. */
 export function buildName() {
-  return process.env['CONCLAVE_BUILD'] ?? fingerprint(inputs).slice(0, 16);
-}
-
-/** @param {readonly string[]} paths relative to the checkout */
-function fingerprint(paths) {
-  const hash = createHash('sha256');
-  for (const file of paths.flatMap(files)) hash.update(file).update(readFileSync(`${root}/${file}`));
-  return hash.digest('hex');
-}
-
-/**
- * @param {string} path relative to the checkout
- * @returns {string[]} the file itself, or all files in the folder, in a platform-independent order
- */
-function files(path) {
-  if (!existsSync(`${root}/${path}`)) return [];
-  if (!statSync(`${root}/${path}`).isDirectory()) return [path];
-  return readdirSync(`${root}/${path}`)
-    .sort()
-    .flatMap((name) => files(`${path}/${name}`));
+  return process.env['CONCLAVE_BUILD'] ?? fingerprint(buildInputs()).slice(0, 16);
 }
