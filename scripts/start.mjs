@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * `npm start`: sets everything up, starts one or two real clusters with data and traffic, and serves the console in both
- * modes: as a page that connects by itself, and through the service.
+ * modes: as a page that connects by itself, and through the service. `npm run dev` does the same with hot reload.
  */
 import { randomBytes } from 'node:crypto';
 import { rmSync } from 'node:fs';
@@ -42,10 +42,12 @@ async function startDemo(options) {
 
   // First, so that a machine without Go fails at once.
   const streamingServer = options.hasStreaming ? await streamingServerStep() : undefined;
-  const binary = await setUp();
+  const binary = await setUp(options);
+  // One name for every build, because a page keeps running while the service is built again.
+  if (options.isDev) Object.assign(process.env, { CONCLAVE_BUILD: 'dev', NODE_ENV: 'development' });
   // Packages can be imported only now that they are known to be installed.
   const [{ servePages }, { fillDemo }, { startTraffic }] = await Promise.all([
-    import('./serve/page-server.mjs'),
+    options.isDev ? import('./dev/pages.mjs') : import('./serve/page-server.mjs'),
     import('./demo/fill.mjs'),
     import('./demo/traffic.mjs'),
   ]);
@@ -92,7 +94,8 @@ async function startDemo(options) {
   };
   atEnd(() => streaming?.stop());
   if (options.hasStreaming) await step('NATS Streaming', startStreaming, (systems) => systems.join('; '));
-  const service = new DemoService(serviceData, await servicePort(pages.port, options.port));
+  const prepare = options.isDev ? (await import('./dev/service.mjs')).prepareService : undefined;
+  const service = new DemoService(serviceData, await servicePort(pages.port, options.port), prepare);
   atEnd(() => service.stop());
   const startService = () => service.start(cluster, streaming?.map(serviceAccess));
   console.log(await startService());

@@ -2,14 +2,15 @@
 /** The arguments of `npm start --`, `npm run example:embed --` and `npm run cluster --`. */
 import util from 'node:util';
 
-export const startUsage = `npm start -- [--port 4173] [--super | --realistic] [--legacy] [--fresh] [--quiet-cluster]
+export const startUsage = `npm start -- [--port 4173] [--super | --realistic] [--legacy] [--fresh] [--quiet-cluster] [--dev]
 
   --port           port of the page; the service takes the next. A port in use is replaced by a free one
   --super          two clusters of three servers, joined by gateways, and a leaf node, instead of one of five
   --realistic      three servers and 40 streams with long names, only a system user, and anonymous applications
   --legacy         also two NATS Streaming systems, to watch and to move to JetStream. Needs Go
   --fresh          discard the data of the previous run, and the service's history
-  --quiet-cluster  no traffic, and no ephemeral consumers`;
+  --quiet-cluster  no traffic, and no ephemeral consumers
+  --dev            serve the source with hot reload instead of a build; npm run dev does this`;
 
 export const embedUsage = `npm run example:embed -- [--port 4180] [--static]
 
@@ -50,6 +51,7 @@ export const actions = /** @type {const} */ ([
  * @property {boolean} fresh
  * @property {boolean} hasTraffic
  * @property {boolean} hasStreaming
+ * @property {boolean} isDev
  */
 
 /**
@@ -65,6 +67,7 @@ export function startOptions(words) {
     legacy: { type: 'boolean' },
     fresh: { type: 'boolean' },
     'quiet-cluster': { type: 'boolean' },
+    dev: { type: 'boolean' },
   });
   if (values.help) return 'help';
   const port = portOf(values.port, startUsage);
@@ -76,6 +79,7 @@ export function startOptions(words) {
     fresh: values.fresh === true,
     hasTraffic: values['quiet-cluster'] !== true,
     hasStreaming: values.legacy === true,
+    isDev: values.dev === true,
   };
 }
 

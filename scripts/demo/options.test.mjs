@@ -10,11 +10,12 @@ describe('npm start', () => {
       fresh: false,
       hasTraffic: true,
       hasStreaming: false,
+      isDev: false,
     });
   });
 
   test('accepts every option, in any order and in both spellings', () => {
-    const wanted = { port: 5000, topology: 'super', fresh: true, hasTraffic: false, hasStreaming: true };
+    const wanted = { port: 5000, topology: 'super', fresh: true, hasTraffic: false, hasStreaming: true, isDev: false };
     expect(startOptions(['--fresh', '--port', '5000', '--super', '--legacy', '--quiet-cluster'])).toEqual(wanted);
     expect(startOptions(['--port=5000', '--quiet-cluster', '--super', '--fresh', '--legacy'])).toEqual(wanted);
   });

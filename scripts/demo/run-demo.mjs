@@ -38,14 +38,15 @@ export function atEnd(stop) {
   undo.unshift(stop);
 }
 
-/** Installs the packages, finds a nats-server and builds the pages. Resolves with that server. */
-export async function setUp() {
+/** Installs the packages, finds a nats-server and builds the pages, unless their source is served. Resolves with that server. */
+export async function setUp({ isDev = false } = {}) {
   await step('packages', ensureDependencies, (installed) => (installed ? 'installed' : 'up to date'));
   const binary = await step(
     'nats-server',
     () => ensureNatsServer({ say: (line) => process.stdout.write(`${line}; `) }),
     (server) => `${server.version} from ${server.origin}`,
   );
+  if (isDev) return binary;
   await step(
     'console',
     () => ensureBuild(demoBuild),

@@ -4,24 +4,36 @@ import { serveCluster } from '../service/for-cluster.mjs';
 import { demoBuild, ensureBuild, serviceBuild } from '../setup/build.mjs';
 import { accountUsersOf, membersOf } from './users.mjs';
 
+/** @typedef {{ pages: string, port: number, program?: string, args?: readonly string[] }} ServiceProgram */
+
+/** @typedef {(folder: string, port: number, onRebuilt: () => void) => Promise<ServiceProgram>} PrepareService */
+
+/** @type {PrepareService} */
+const prepareBuilt = (_, port) => ensureBuild(serviceBuild).then(() => ({ pages: demoBuild.directory, port }));
+
 /** The Conclave service on the demo's cluster. It keeps its addresses when it is started again for a new cluster. */
 export class DemoService {
   #code = randomBytes(16).toString('hex');
   #wallCode = randomBytes(16).toString('hex');
   #folder;
-  #port;
-  /** @type {Promise<unknown> | undefined} */
-  #built;
+  #prepare;
+  /** @type {Promise<ServiceProgram> | undefined} */
+  #prepared;
+  /** Starts it as it was last started. @type {(() => Promise<string>) | undefined} */
+  #startAgain;
+  #restarts = Promise.resolve();
   /** @type {import('../service/for-cluster.mjs').ClusterService | undefined} */
   #running;
 
   /**
    * @param {string} folder for its contexts and state
    * @param {number} port
+   * @param {PrepareService} [prepare]
    */
-  constructor(folder, port) {
+  constructor(folder, port, prepare = prepareBuilt) {
     this.#folder = folder;
-    this.#port = port;
+    this.#prepare = () =>
+      prepare(folder, port, () => void (this.#restarts = this.#restarts.then(() => this.#restart())));
   }
 
   /**
@@ -31,17 +43,17 @@ export class DemoService {
    * @returns {Promise<string>} what to print: the addresses, or why there are none
    */
   async start(cluster, streaming = []) {
+    this.#startAgain = () => this.start(cluster, streaming);
     try {
       // Only once: a program built later might not match the pages.
-      await (this.#built ??= ensureBuild(serviceBuild));
+      const program = await (this.#prepared ??= this.#prepare());
       this.#running = await serveCluster({
         folder: this.#folder,
         urls: membersOf(cluster).map((server) => `nats://127.0.0.1:${server.clientPort}`),
         login: cluster.logins.admin,
         accounts: accountUsersOf(cluster),
         streaming,
-        pages: demoBuild.directory,
-        port: this.#port,
+        ...program,
         code: this.#code,
         wallCode: this.#wallCode,
       });
@@ -53,6 +65,16 @@ export class DemoService {
   }
 
   async stop() {
+    this.#startAgain = undefined;
+    await this.#restarts;
     await this.#running?.stop();
+  }
+
+  async #restart() {
+    await this.#running?.stop();
+    this.#running = undefined;
+    const report = await this.#startAgain?.();
+    if (report !== undefined)
+      console.log(this.#running === undefined ? report : 'The service was built and started again.');
   }
 }
