@@ -15,20 +15,25 @@ export function partsNamed(all, asked) {
 }
 
 /**
- * The parts that have not passed on this commit: failures that may have been mended, then those that never ran, then the
- * oldest. One that has failed on this very commit thus comes last, and does not keep a continued run from the others.
- * @param {readonly string[]} names
+ * The parts whose result is not a pass with the present inputs: failures that may have been mended, then those that never
+ * ran, then the oldest. One that has failed with these very inputs thus comes last, and does not keep a continued run
+ * from the others.
+ * @param {Readonly<Record<string, Partial<import('./inputs.mjs').Fingerprints>>>} present by part; only those that count
  * @param {import('./results.mjs').LastRuns} results
- * @param {string} commit ends in `+` if the code differs from it
  */
-export function overdueParts(names, results, commit) {
+export function overdueParts(present, results) {
   /** @param {string} name */
-  const isDone = (name) => results[name]?.result === 'passed' && results[name].commit === commit;
+  const isCurrent = (name) => {
+    const [last, { guarded, product = last?.product } = {}] = [results[name], present[name]];
+    return last !== undefined && last.guarded === guarded && last.product === product;
+  };
   /** @param {string} name */
   const rank = (name) => {
     const last = results[name];
     if (last === undefined) return 0;
-    return last.result === 'failed' && last.commit !== commit ? -1 : Date.parse(last.at);
+    return last.result === 'failed' && !isCurrent(name) ? -1 : Date.parse(last.at);
   };
-  return names.filter((name) => commit.endsWith('+') || !isDone(name)).sort((a, b) => rank(a) - rank(b));
+  return Object.keys(present)
+    .filter((name) => results[name]?.result !== 'passed' || !isCurrent(name))
+    .sort((a, b) => rank(a) - rank(b));
 }

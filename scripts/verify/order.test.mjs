@@ -4,8 +4,14 @@ import { root } from '../setup/run.mjs';
 import { overdueParts, partsNamed } from './order.mjs';
 import { parts } from './parts.mjs';
 
-/** @param {'passed' | 'failed'} result @param {string} commit @param {number} day */
-const ran = (result, commit, day) => ({ result, commit, at: `2026-01-0${day}T00:00:00Z`, seconds: 1 });
+/** @param {'passed' | 'failed'} result @param {string} guarded @param {number} day */
+const ran = (result, guarded, day) => ({
+  result,
+  guarded,
+  product: 'built',
+  at: `2026-01-0${day}T00:00:00Z`,
+  seconds: 1,
+});
 
 test('a run continues with what is longest overdue', () => {
   const results = {
@@ -15,12 +21,14 @@ test('a run continues with what is longest overdue', () => {
     old: ran('passed', 'older', 1),
     failed: ran('failed', 'old', 4),
   };
-  const order = overdueParts([...Object.keys(results), 'never'], results, 'new');
-  expect(order).toEqual(['failed', 'never', 'old', 'recent', 'stillFailing']);
+  const present = Object.fromEntries([...Object.keys(results), 'never'].map((name) => [name, { guarded: 'new' }]));
+  expect(overdueParts(present, results)).toEqual(['failed', 'never', 'old', 'recent', 'stillFailing']);
 });
 
-test('a pass with uncommitted changes is no reason to leave a part out', () => {
-  expect(overdueParts(['a'], { a: ran('passed', 'new+', 1) }, 'new+')).toEqual(['a']);
+test('a change elsewhere in the product makes a part due only if the whole product counts', () => {
+  const dueWith = (/** @type {object} */ more) =>
+    overdueParts({ a: { guarded: 'same', ...more } }, { a: ran('passed', 'same', 1) });
+  expect([dueWith({}), dueWith({ product: 'built' }), dueWith({ product: 'changed' })]).toEqual([[], [], ['a']]);
 });
 
 test('a name stands for a part or its group, and an unknown one is refused', () => {

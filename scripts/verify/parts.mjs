@@ -1,6 +1,10 @@
 // @ts-check
-/** Everything that `npm test` leaves out. A name stands for all parts that begin with it: `matrix` for `matrix/page`. */
-import { readdirSync, readFileSync } from 'node:fs';
+/**
+ * Everything that `npm test` leaves out. A name stands for all parts that begin with it: `matrix` for `matrix/page`.
+ * `guards.mjs` has the source that each part guards.
+ */
+import { readFileSync } from 'node:fs';
+import { listFiles } from '../setup/checkout.mjs';
 import { root } from '../setup/run.mjs';
 
 /**
@@ -8,23 +12,37 @@ import { root } from '../setup/run.mjs';
  * @property {string} what it checks
  * @property {'vitest' | 'playwright'} runner
  * @property {readonly string[]} args for the runner
+ * @property {(file: string) => boolean} isOwnTest whether the runner takes this file
  * @property {readonly import('./needs.mjs').Need[]} needs
  * @property {Record<string, string>} [env]
  */
 
 /** @typedef {Omit<Part, 'what'>} Run */
 
-/** @param {...string} files @returns {Run} */
-const units = (...files) => ({ runner: 'vitest', args: ['--project=unit', ...files], needs: [] });
+/** @param {string} file @param {string} text */
+const mentions = (file, text) => readFileSync(`${root}/${file}`, 'utf8').includes(text);
 
-/** @param {string} folder */
-const filesIn = (folder) =>
-  readdirSync(`${root}/${folder}`, { recursive: true, encoding: 'utf8' }).map((file) => `${folder}/${file}`);
+/**
+ * Both runners take a file if its path contains any of their arguments, or if all of those are options.
+ * @param {RegExp} kind
+ * @param {readonly string[]} args
+ * @returns {Part['isOwnTest']}
+ */
+function filtered(kind, args) {
+  const filters = args.filter((arg) => !arg.startsWith('-'));
+  return (file) => kind.test(file) && (filters.length === 0 || filters.some((filter) => file.includes(filter)));
+}
+
+/** @param {...string} files @returns {Run} */
+const units = (...files) => ({
+  runner: 'vitest',
+  args: ['--project=unit', ...files],
+  isOwnTest: filtered(/\.test\./, files),
+  needs: [],
+});
 
 const filesWithProperties = () =>
-  filesIn('src').filter(
-    (file) => /\.test\.tsx?$/.test(file) && readFileSync(`${root}/${file}`, 'utf8').includes("/property';"),
-  );
+  listFiles('src').filter((file) => /\.test\.tsx?$/.test(file) && mentions(file, "/property';"));
 
 /** Long tests on real servers that are parts of their own. */
 const apart = {
@@ -36,13 +54,14 @@ const apart = {
 
 const otherRealTests = () =>
   ['src', 'scripts']
-    .flatMap(filesIn)
+    .flatMap(listFiles)
     .filter((file) => file.includes('.real.test.') && !Object.values(apart).some((own) => file.startsWith(own)));
 
 /** @param {string} project of `vitest.config.ts` @param {...string} files @returns {Run} */
 const onServers = (project, ...files) => ({
   runner: 'vitest',
   args: [`--project=${project}`, ...files],
+  isOwnTest: filtered(new RegExp(`\\.${project.replace('-*', '')}(\\.test)?\\.(ts|mjs)$`), files),
   needs: ['every server'],
 });
 
@@ -50,13 +69,15 @@ const onServers = (project, ...files) => ({
 const checks = (...files) => ({
   runner: 'playwright',
   args: ['--config=e2e/checks/playwright.config.ts', ...files],
+  isOwnTest: filtered(/^e2e\/checks\/.*\.check\.ts$/, files),
   needs: ['newest server', 'browser'],
 });
 
-/** @param {'page' | 'service'} mode @param {...string} filters @returns {Run} */
-const browserTests = (mode, ...filters) => ({
+/** @param {'page' | 'service'} mode @param {string} filter by tags @returns {Run} */
+const browserTests = (mode, filter) => ({
   runner: 'playwright',
-  args: filters,
+  args: [filter],
+  isOwnTest: (file) => file.endsWith('.e2e.ts') && mentions(file, /^--grep=(.+)/.exec(filter)?.[1] ?? ''),
   needs: ['newest server', 'browser'],
   env: { CONCLAVE_MODE: mode },
 });
@@ -219,6 +240,7 @@ export const parts = {
     what: 'Exported commands, configuration files and backups against the nats CLI',
     runner: 'vitest',
     args: ['--config=vitest.exports.config.ts'],
+    isOwnTest: filtered(/\.cli\.ts$/, []),
     needs: ['newest server and 2.10', 'nats CLI'],
   },
   parity: {

@@ -1,0 +1,146 @@
+// @ts-check
+/**
+ * The source that each part of `verify` guards: a change to it makes the part due. A part also guards its own tests and
+ * the test code that they import, which is not listed here. Every change runs CI's tests, so a part names only the
+ * source whose faults it is the one to find.
+ *
+ * An entry matches every path that begins with it. One that ends in `/*` matches only the files directly in its folder.
+ */
+
+/** @param {string} folder @param {string} names separated by white space @returns {string[]} */
+const within = (folder, names) => names.split(/\s+/).map((name) => `${folder}/${name}`);
+
+const diagnosis = 'src/domain/cluster/diagnosis';
+const peerChanges = ['src/commands/peer-change/', ...within('src/domain/actions', 'arrival/ preconditions/')];
+const exampleOf = (/** @type {string} */ name) => `docs/operate/examples/${name}`;
+
+/** @type {Readonly<Record<string, readonly string[]>>} */
+export const guards = {
+  browser: [
+    ...within('src/flows', 'client/ restore/ stream-content/'),
+    ...within('src/state', 'account/ sign-in/ stored/'),
+    ...within('src/engine', 'sign-in/ storage/'),
+    ...within('src/widgets', 'body/ credentials/'),
+    ...within('src/app', 'demo/ i18n/'),
+    ...within('src/pages', 'buckets/ connect/'),
+    'scripts/start.mjs',
+    'scripts/demo/',
+  ],
+  'modes/page': [],
+  'modes/service': ['src/engine/serving/', 'src/service/http/page-', 'src/state/engine/service-', 'src/app/service/'],
+  'matrix/faults': ['src/commands/*', ...within('src/domain/actions', 'commands/ rules/')],
+  'matrix/servers': [
+    ...peerChanges,
+    ...within('src/commands', 'account/ preflight asset-preflight plan-facts stored-messages run.'),
+    ...within('src/domain', 'account/ replies/ config/removal/'),
+    ...within('src/wire', '* ops/'),
+    ...within('src/service', 'nats/ monitoring/'),
+    'src/transport/',
+  ],
+  'matrix/page': [
+    'src/ui/',
+    'src/widgets/',
+    'src/pages/',
+    'src/text/',
+    ...within('src/app', '* shell/ runs/ warm-up/'),
+  ],
+  'matrix/service': ['src/app/clusters/', 'src/state/service/', 'src/flows/bulk/', 'src/service/clusters/'],
+  'levels/ways-in': ['src/domain/session/', 'src/flows/access/', 'src/pages/access/', 'src/engine/session/'],
+  'levels/truth': [
+    ...within('src/collect', 'access/ api/'),
+    ...within('src/engine', 'tenant/ monitoring/'),
+    'src/domain/cluster/assembly/listed/',
+  ],
+  'levels/footprint': ['src/engine/modules/echo/', 'src/collect/rounds/'],
+  'levels/recipes': ['src/domain/session/access/recipes', 'src/domain/session/access/snippet', exampleOf('accounts.')],
+  'slow-links': [...within('src/collect', '* intake/ polls/ rounds/'), 'src/domain/cluster/facts/'],
+  'lost-disks': [
+    ...within('src/domain/cluster', 'losses/ inventory/ known-clusters/ diagnosis/expected/'),
+    ...['src/domain/actions/expected/', 'src/engine/modules/expected/', 'src/flows/expected/', 'src/pages/expected/'],
+  ],
+  'other-browsers': [
+    'src/engine/*',
+    'src/state/engine/',
+    'src/app/entries/',
+    'public/',
+    'index.html',
+    'vite.config.ts',
+  ],
+  truth: within('src/domain/cluster', 'assembly/* meta/ model/presence'),
+  emergency: [...within('src/commands', 'audit rescue'), 'src/domain/actions/audit/', 'src/engine/modules/audit/'],
+  calm: within('src/domain/cluster', 'lag/ raft/'),
+  findings: [...within(diagnosis, '* accounts/ conclave/ meta/ replicas/ servers/'), 'docs/reference/findings.md'],
+  'workloads/generated': [`${diagnosis}/work/`, 'src/domain/cluster/balance/', 'src/engine/modules/balances/'],
+  'workloads/known': [`${diagnosis}/work/`, 'src/domain/cluster/balance/'],
+  'workloads/busy': ['src/domain/cluster/balance/', 'src/domain/cluster/losses/'],
+  plans: [...peerChanges, 'src/domain/actions/rules/', 'src/domain/config/removal/'],
+  quiet: ['src/engine/modules/diagnosis/', 'src/domain/cluster/incidents/'],
+  repairs: ['src/text/findings/', 'src/domain/actions/commands/rebuild'],
+  replicas: ['commands', 'domain/cluster', 'engine/modules', 'flows'].map((layer) => `src/${layer}/verification/`),
+  fleet: ['src/collect/polls/', 'src/domain/cluster/model/', 'src/state/cluster/'],
+  maintenance: ['src/domain/actions/checklists/', 'src/flows/checklists/', 'src/engine/modules/maintenance/'],
+  replacement: ['src/flows/replacement/', 'src/domain/actions/checklists/', 'src/domain/actions/rules/server-'],
+  spread: [
+    'src/flows/spread/',
+    'src/domain/actions/balance/',
+    'src/domain/runs/',
+    ...within('src/engine/modules', 'runs/ sequences/'),
+  ],
+  'automation/gate': [
+    ...within('src/service', 'api/ maintenance/ guard/'),
+    exampleOf('rolling-'),
+    exampleOf('statefulset-'),
+  ],
+  'automation/slow-link': within('src/service', 'check/ maintenance/'),
+  'automation/check': ['src/service/check/'],
+  'questions/steps': [
+    ...within('src/domain/cluster', 'failure-impact/ placement/ raft-log/ topology/ trends/'),
+    ...['src/engine/modules/', 'src/text/report/', 'src/pages/report/', 'src/pages/streams/subject-route/'],
+  ],
+  'questions/fortnight': [
+    'src/service/state/',
+    'src/domain/cluster/trends/',
+    ...within('src/engine/modules', 'history/ activity/ trends/'),
+  ],
+  'questions/audit': ['src/service/report/', 'src/text/report/', `${diagnosis}/readiness/`],
+  evacuation: ['src/commands/evacuation', 'src/domain/actions/evacuation/', 'src/domain/cluster/placement/'],
+  rules: within('src/domain/config', 'consumer/ schema/ stream/'),
+  exports: [
+    'src/domain/config/consumer/nats-',
+    'src/domain/config/stream/nats-',
+    'src/domain/account/backup/',
+    'src/domain/base/shell',
+  ],
+  parity: ['src/domain/replies/', 'src/domain/base/', 'src/lib/', 'src/text/format'],
+  jobs: ['src/flows/', 'src/domain/config/form/', ...within('src/state', '* actions/')],
+  keyboard: within('src/ui', 'dialog keep-focus keys menu offer-focus popover use-shared-focus data-table/'),
+  'service/first-view': ['src/app/service/', 'src/service/*'],
+  'service/load': ['src/service/cluster-session', 'src/service/served-cluster'],
+  'service/memory': ['src/service/memory', 'src/service/clusters/run-cluster'],
+  alertmanager: ['src/service/webhook/'],
+  prometheus: ['src/service/metrics/', 'deploy/prometheus/'],
+  'deploy/chart': ['deploy/helm/'],
+  'deploy/image': ['deploy/Dockerfile', 'deploy/compose.yaml', 'deploy/helm/', 'src/service/log/'],
+  'single-sign-on': [...within('src/service', 'access/ oidc/'), exampleOf('oauth2-proxy.cfg')],
+  'service/tenants': within('src/service', 'files/ frames/'),
+  'wall/failures': [...within('src', 'app/wall pages/wall/ flows/walls/ service/walls/'), 'wall.html', 'public/wall-'],
+  'wall/memory': ['src/pages/wall/', 'src/widgets/wall/'],
+  'permissions/nats': ['src/domain/session/access/', 'examples/embed/permissions.mjs'],
+  'permissions/service': ['src/contract/', ...within('src/service', 'access/ http/'), 'docs/reference/roles.md'],
+  markup: ['src/text/literal', 'src/text/translator', 'src/ui/message'],
+  embed: ['src/sdk/', 'src/app/frame/', 'examples/embed/', 'embed.html'],
+  package: ['package.json', 'vite.service.config.ts', 'scripts/prepare.mjs'],
+  'streaming/engine': ['collect', 'commands', 'domain', 'wire'].map((layer) => `src/${layer}/streaming/`),
+  'streaming/pages': ['src/pages/streaming/', 'src/flows/streaming-move/', 'src/engine/modules/streaming'],
+  properties: ['src/lib/', ...within('src/domain', 'base/ account/bodies/ config/schema/')],
+};
+
+/**
+ * @param {string} entry
+ * @param {string} file relative to the checkout
+ */
+export function covers(entry, file) {
+  if (!entry.endsWith('/*')) return file.startsWith(entry);
+  const folder = entry.slice(0, -1);
+  return file.startsWith(folder) && !file.includes('/', folder.length);
+}
