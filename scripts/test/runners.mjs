@@ -15,13 +15,14 @@ export async function command(running) {
 /**
  * @param {readonly ('unit' | 'components' | 'console' | 'real')[]} projects of `vitest.config.ts`
  * @param {Record<string, string>} env
+ * @param {readonly string[]} [related] limits the run to the tests that are among these files or import one
  */
-export async function vitest(projects, env) {
+export async function vitest(projects, env, related) {
   const report = newReport(`${projects.join('-')}-files`);
   const { code, output } = await runPackage(
     'vitest/vitest.mjs',
     [
-      'run',
+      ...(related === undefined ? ['run'] : ['related', '--run', ...related]),
       ...projects.map((project) => `--project=${project}`),
       '--reporter=default',
       '--reporter=./scripts/test/vitest-reporter.mjs',
@@ -31,12 +32,12 @@ export async function vitest(projects, env) {
   return { code, report, output: failuresIn(output) };
 }
 
-/** @param {Record<string, string>} env */
-export async function playwright(env) {
+/** @param {Record<string, string>} env @param {readonly string[]} [files] */
+export async function playwright(env, files = []) {
   const report = newReport('browser-files');
   const { code } = await runPackage(
     '@playwright/test/cli.js',
-    ['test', '--reporter=list,./scripts/test/playwright-reporter.mjs', '--output=test-results/browser'],
+    ['test', '--reporter=list,./scripts/test/playwright-reporter.mjs', '--output=test-results/browser', ...files],
     { env: { ...env, [reportVariable]: report }, onLine: (line) => console.log(line) },
   );
   return { code, report, output: 'Traces, screenshots and the logs of the servers are in test-results/browser.' };
