@@ -1,5 +1,8 @@
 import type { CopyRisk, StreamAtRisk } from '../domain/actions/preconditions/copy-risk';
+import { detourObstacle } from '../domain/actions/preconditions/detour';
+import type { StreamKey } from '../domain/base/ids';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
+import { useStream } from '../state/cluster/use-streams';
 import { nameList } from '../text/name-list';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
@@ -8,11 +11,21 @@ import { useTranslation } from '../ui/translate';
 const maxNamesShown = 6;
 
 /** Says why a change of one stream is refused, and what to do instead. */
-export function CopyRiskNotice({ risk }: { readonly risk: CopyRisk }) {
+export function CopyRiskNotice({ risk, stream }: { readonly risk: CopyRisk; readonly stream: StreamKey }) {
   const { t } = useTranslation();
+  const row = useStream(stream);
+  const obstacle = risk === 'interestAtRisk' && row ? detourObstacle(row) : null;
   return (
     <Notice tone="warn" title={t('moves:risk.refused')}>
-      {t(`refusals:${risk}`)}
+      {obstacle === null || obstacle === 'notReady' ? (
+        t(`refusals:${risk}`)
+      ) : (
+        <>
+          <p>{t('moves:obstacle.lead')}</p>
+          <p>{t(`moves:obstacle.${obstacle}`)}</p>
+          {row && row.replicas.length > 2 && <p>{t('moves:obstacle.follower')}</p>}
+        </>
+      )}
     </Notice>
   );
 }

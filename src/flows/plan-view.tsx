@@ -91,7 +91,7 @@ function Refused({ command, reason }: { readonly command: Command; readonly reas
   const hasTenantWording = moreAccess === null && (reason === 'noAccess' || reason === 'tooFewServers');
   if (reason === 'needsSystemUser' || reason === 'serversUnknown')
     return <Notice tone="warn" title={t(`refusals:${reason}`)} actions={<MoreAccessLink href={moreAccess} />} />;
-  if (isCopyRisk(reason)) return <CopyRiskNotice risk={reason} />;
+  if (isCopyRisk(reason) && 'stream' in command) return <CopyRiskNotice risk={reason} stream={command.stream} />;
   return (
     <Notice
       tone="warn"

@@ -57,7 +57,7 @@ function Steps({ stream, replicas }: Pick<RepairDialogProps, 'stream' | 'replica
   // Nobody should discard replicas before they know about the second step. Later, that step's own plan tells them.
   const risk =
     row && !single ? new CopyRisks(servers, accounts).of(row, { kind: 'scale', kept: 1, size: replicas }) : null;
-  if (risk !== null && !isCrashRisk(risk)) return <CopyRiskNotice risk={risk} />;
+  if (risk !== null && !isCrashRisk(risk)) return row && <CopyRiskNotice risk={risk} stream={row.key} />;
   return (
     <>
       {!single && <BackupFirst stream={stream} risk={risk ?? undefined} />}

@@ -43,8 +43,8 @@ describe('a single move', () => {
 
   it('of an interest stream that has no safe way is refused', async () => {
     await openConsole(code, clusterOf('2.15.3', 'interest', ['n1'], noRoom), 'streams/APP/A?action=move');
-    await says(noSafeWay);
-    expect(dialog().textContent).not.toContain('The stream stays available');
+    for (const text of [noSafeWay, 'has a limit for each subject']) await says(text);
+    expect(dialog().textContent).not.toMatch(/The stream stays available|access to the account/);
   });
 });
 

@@ -104,7 +104,7 @@ function messageOf({ code, values }: Pick<Finding, 'code' | 'values'>, part: key
     return `findings-servers:${code}.rejecting`;
   if (part === 'evidence' && 'verifiedAt' in values) return 'verify:evidence';
   if (part === 'evidence' && code === 'lostInMove' && 'consumers' in values)
-    return 'findings-replicas:lostInMove.consumers';
+    return `findings-replicas:lostInMove.${'messages' in values && values['messages'] === 0 ? 'onlyConsumers' : 'consumers'}`;
   if (part === 'evidence' && (code === 'metaNoQuorum' || code === 'metaOneShort') && isEmptyList(values['servers']))
     return 'findings-meta:missingUnnamed';
   if (isIn(knownFaultCodes, code))

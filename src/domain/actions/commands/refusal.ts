@@ -81,7 +81,7 @@ export type RefusalReason =
   | 'calledOff'
   /** A crash after the move could lose the only replica; see `durableMoveSince`. */
   | 'onlyCopyAtRisk'
-  /** The new replicas of an interest stream would discard messages; see `interestCopyFaultSince`. */
+  /** A replica of an interest stream would be without its consumers, and discard messages. */
   | 'interestAtRisk'
   /** Only a step of a run is refused for these. */
   | CrashRisk

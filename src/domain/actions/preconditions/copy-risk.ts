@@ -19,7 +19,7 @@ import { isResponding } from '../../cluster/model/presence';
 import { quorumOf } from '../../cluster/raft/quorum';
 import type { Plan } from '../commands/command';
 import type { CrashRisk } from '../commands/refusal';
-import { canTakeDetour } from './detour';
+import { detourObstacle } from './detour';
 import { leaderOf } from './group';
 import {
   crashSafeMoveSince,
@@ -134,7 +134,7 @@ export class CopyRisks {
     const judged =
       change.size > replicas.length ? { ...change, kept: 0 } : { ...change, takesLeader: change.kind === 'move' };
     const isNeeded = this.#ofCopying(stream, judged) === 'interestAtRisk';
-    return isNeeded && canTakeDetour(stream) && !this.#anyBefore(domain, durableMoveSince);
+    return isNeeded && detourObstacle(stream) === null && !this.#anyBefore(domain, durableMoveSince);
   }
 
   /** The risk of making the change with one request, as other tools do. */

@@ -15,19 +15,21 @@ import { realSettingsOf } from '../../cluster/model/real-settings';
  */
 const longestLog = { messages: 65_536, bytes: 8 * 2 ** 20 };
 
+/** `notReady`: the stream has not been read, or has temporary settings already. */
+export type DetourObstacle = 'notReady' | 'unchangeable' | 'perSubject' | 'maxMsgs' | 'maxBytes';
+
 /**
  * With Limits retention, a stream also keeps what its consumers have acknowledged. It then refuses new messages at a
  * limit, so at least half of each must be free. A limit for each subject would refuse them at once, or discard old ones.
  */
-export function canTakeDetour(stream: StreamModel): boolean {
+export function detourObstacle(stream: StreamModel): DetourObstacle | null {
   const { key, config, state, replicas } = stream;
-  if (config === null || state === null || config.sealed || isSystemMade(key)) return false;
-  if (realSettingsOf(stream) !== null || config.maxMessagesPerSubject !== 'unlimited') return false;
+  if (config === null || state === null || realSettingsOf(stream) !== null) return 'notReady';
+  if (config.sealed || isSystemMade(key)) return 'unchangeable';
+  if (config.maxMessagesPerSubject !== 'unlimited') return 'perSubject';
   const replayed = replicas.length > 1 ? Math.min(removedFrom(state), longestLog.messages) : 0;
-  return (
-    hasRoom(state.messages, replayed, config.maxMessages) &&
-    hasRoom(state.bytes, replayed > 0 ? longestLog.bytes : 0, config.maxBytes)
-  );
+  if (!hasRoom(state.messages, replayed, config.maxMessages)) return 'maxMsgs';
+  return hasRoom(state.bytes, replayed > 0 ? longestLog.bytes : 0, config.maxBytes) ? null : 'maxBytes';
 }
 
 function hasRoom(used: Count, replayed: number, limit: Limit): boolean {

@@ -71,6 +71,7 @@ export default {
       'Messages missing: at least {{messages}}, on {{servers}}. Held before: {{streams}}. Conclave saw no limit or request that explains it.',
     consumers:
       'Consumers that are gone or have lost their position: {{consumers}}. Messages missing: at least {{messages}}. Held before: {{streams}}.',
+    onlyConsumers: 'Consumers that are gone or have lost their position: {{consumers}}. Held before: {{streams}}.',
     risk: 'Consumers can miss messages, or get them again. A replica that lacks messages can become the leader.',
     steps:
       'Compare the replicas and the consumers on the stream’s page.\nIf one replica still has the messages, make it the leader and rebuild the others from it.\nOtherwise restore the stream from a backup or a mirror, or have the messages published again.\nClose this incident when that is done, or when you give the data up.',

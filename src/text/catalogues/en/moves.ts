@@ -41,6 +41,19 @@ export default {
     crashAfterUpdate:
       'From nats-server 2.11.0 to 2.12.2, a server that crashes in the minute after any change to a stream can delete its replica when it restarts. An R1 stream is then gone, and an R2 stream has no leader.',
   },
+  obstacle: {
+    lead: 'With Interest retention, a replica would be without its consumers during this change, and would discard messages. Conclave avoids that by using Limits retention meanwhile, but cannot here.',
+    unchangeable:
+      'The settings of a sealed stream, or of one that the servers create, cannot be changed. Back it up, and restore it where you need it.',
+    perSubject:
+      'The stream has a limit for each subject, which would refuse or discard messages meanwhile. Remove that limit first.',
+    maxMsgs:
+      'The stream is too close to its limit on messages. It needs half of it free, and room for up to 65,536 recent messages. Raise the limit first.',
+    maxBytes:
+      'The stream is too close to its limit on bytes. It needs half of it free, and room for up to 8 MiB of recent messages. Raise the limit first.',
+    follower:
+      'A follower of this stream can move as it is. To move the leader’s replica, let the leader step down first.',
+  },
   detour: {
     title: 'Conclave changes the stream’s settings meanwhile',
     streams_one: '{{count}} stream gets temporary settings, to move safely',

@@ -59,6 +59,7 @@ export default {
     evidence:
       '缺失的消息：至少 {{messages}} 条，位于 {{servers}}。此前保存：{{streams}}。Conclave 未看到可以解释此情况的限制或请求。',
     consumers: '已消失或丢失位置的消费者：{{consumers}}。缺失的消息：至少 {{messages}} 条。此前保存：{{streams}}。',
+    onlyConsumers: '已消失或丢失位置的消费者：{{consumers}}。此前保存：{{streams}}。',
     risk: '消费者可能漏收或重复收到消息。缺少消息的副本可能成为领导者。',
     steps:
       '在流页面上比较各副本和消费者。\n如果某个副本仍有这些消息，请使其成为领导者，并据此重建其他副本。\n否则请从备份或镜像恢复该流，或重新发布这些消息。\n完成后，或决定放弃这些数据时，请关闭此故障。',
