@@ -39,6 +39,12 @@ function commandOf(name: string, given: RemovalCase): Command {
   return { kind: 'consumerUpdate', consumer, config: consumerOf(name, 'C0', first?.config, change.consumer) };
 }
 
+/** Conclave refuses this on 2.10, whose followers would discard messages afterwards. */
+function changesInterestFilter({ stream, change }: RemovalCase): boolean {
+  const settings = typeof change === 'object' && 'consumer' in change ? change.consumer : {};
+  return stream?.['retention'] === 'interest' && 'filter_subjects' in settings;
+}
+
 describeLines(
   '2.14',
   '2.12',
@@ -56,6 +62,7 @@ describeLines(
   const { api, ask, permitted } = operated;
   const cases = removalCases
     .filter(({ since = 0, until = 99 }) => isAtLeast(line, 2, since) && !isAtLeast(line, 2, until))
+    .filter((given) => isAtLeast(line, 2, 11) || !changesInterestFilter(given))
     .map((given, index) => ({ ...given, id: `S${index}` }));
   const before = new Map<string, number>();
   const countOf = (name: string) =>
