@@ -11,8 +11,17 @@ import { documentPolicy } from './src/service/http/headers.mjs';
  * Puts what a document or worker needs at startup in one chunk, which compresses better than fifty small ones. Code that
  * only the console may contain stays out of it.
  */
-const codeSplitting: Rolldown.CodeSplittingOptions = {
-  groups: [{ name: 'first', tags: ['$initial'], test: /^(?!.*(\.html|\/src\/(flows|app\/entries|engine\/full)\b))/ }],
+const first: Rolldown.CodeSplittingGroup = {
+  name: 'first',
+  tags: ['$initial'],
+  test: /^(?!.*(\.html|\/src\/(flows|app\/entries|engine\/full)\b))/,
+};
+
+/** What several screens use is one chunk too. Otherwise the overview alone takes a hundred requests, most for a few lines. */
+const shared: Rolldown.CodeSplittingGroup = {
+  name: 'shared',
+  minShareCount: 2,
+  test: /\/src\/(contract|domain|lib|state|text|ui|widgets)\/|\/lucide-react\//,
 };
 
 /** In builds only: the development server needs inline scripts. */
@@ -52,7 +61,9 @@ export default defineConfig({
   worker: {
     format: 'es',
     plugins: () => [licenses.collect(), compileAtOnce(/^(first|nats-library)$/)],
-    rolldownOptions: { output: { entryFileNames: 'assets/engine-[name]-[hash].js', codeSplitting } },
+    rolldownOptions: {
+      output: { entryFileNames: 'assets/engine-[name]-[hash].js', codeSplitting: { groups: [first] } },
+    },
   },
   build: {
     target: 'es2023',
@@ -61,7 +72,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     rolldownOptions: {
-      output: { codeSplitting },
+      output: { codeSplitting: { groups: [first, shared] } },
       input: { index: at('./index.html'), wall: at('./wall.html'), embed: at('./embed.html') },
     },
   },
