@@ -3,7 +3,7 @@ import { demoAccounts } from '../../scripts/cluster/accounts.mjs';
 import { request } from '../../scripts/cluster/request.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import { report } from '../../src/testing/bench-results';
+import { forWork, report } from '../../src/testing/bench-results';
 import { recordMarks } from '../support/marks';
 import { startWorld, type Cluster, type World } from '../support/world';
 import { fullPicture } from './screen';
@@ -46,9 +46,12 @@ test('sign-in until the streams of many accounts have loaded', async ({ browser 
     expect(said.indexOf('ok')).toBe(said.length - 1);
     await context.close();
   }
-  report(`sign-in until ${accounts * streamsEach} streams in ${accounts} accounts are read, real`, 'ms', took, {
-    max: 3_000,
-  });
+  report(
+    `sign-in until ${accounts * streamsEach} streams in ${accounts} accounts are read, real`,
+    'ms',
+    took,
+    forWork({ max: 3_000 }),
+  );
 });
 
 async function fill({ servers }: Cluster, account: string) {

@@ -1,7 +1,7 @@
 import { totalmem } from 'node:os';
 import { test, type Browser, type Page } from '@playwright/test';
 import { connectAs } from '../../scripts/demo/client.mjs';
-import { report } from '../../src/testing/bench-results';
+import { forWork, report } from '../../src/testing/bench-results';
 import { Fleet } from '../../src/testing/fleet';
 import { recordMarks } from '../support/marks';
 import { startWorld, type Cluster } from '../support/world';
@@ -39,7 +39,7 @@ async function measureAt(browser: Browser, consumers: number) {
   await reportKill(page, world.cluster, size);
   const memory = watching.peakMiB;
   report(`${size}: start until all are read`, 's', [loading]);
-  report(`${size}: CPU with a page in use`, 's/min', [cpu], { max: 30 });
+  report(`${size}: CPU with a page in use`, 's/min', [cpu], forWork({ max: 30 }));
   report(`${size}: peak memory`, 'MiB', [memory], { max: 1024 });
   await page.close();
   await watching.service.stop();

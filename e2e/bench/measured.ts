@@ -1,10 +1,10 @@
 import type { Browser, Page } from '@playwright/test';
-import { report } from '../../src/testing/bench-results';
+import { forWork, report } from '../../src/testing/bench-results';
 import { mainThreadTasks } from './trace';
 
 /** Reports the main thread's tasks while a function runs. */
 export async function measured(browser: Browser, page: Page, what: string, run: () => Promise<unknown>, max = 100) {
   await browser.startTracing(page, { categories: ['toplevel', 'disabled-by-default-devtools.timeline'] });
   await run();
-  report(`task time, ${what}`, 'ms', mainThreadTasks(await browser.stopTracing()), { max });
+  report(`task time, ${what}`, 'ms', mainThreadTasks(await browser.stopTracing()), forWork({ max }));
 }

@@ -4,7 +4,7 @@ import { setTimeout as measureFor } from 'node:timers/promises';
 import type { Cluster } from '../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { Codec } from '../../src/engine/codec';
-import { report } from '../../src/testing/bench-results';
+import { forWork, report } from '../../src/testing/bench-results';
 import { clientUrl } from '../support/service';
 import { ask, buildOf, openSocket, signIn } from '../support/service-client';
 import { startWorld } from '../support/world';
@@ -39,7 +39,7 @@ export async function reportNeighbour(large: Cluster, size: string) {
   };
   const [own, beside] = await Promise.all([visits(large.logins.admin.user), visits('small')]);
   report(`${size}: sign-in to first rows while they are read`, 'ms', own);
-  report(`${size}: the same for a small cluster beside it`, 'ms', beside, { p95: 500 });
+  report(`${size}: the same for a small cluster beside it`, 'ms', beside, forWork({ p95: 500 }));
   await service.stop();
   await small.dispose();
 }

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { report } from '../../src/testing/bench-results';
+import { forWork, report } from '../../src/testing/bench-results';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { goTo, openDemo } from '../support/console';
 import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
@@ -30,7 +30,7 @@ test('placement matrix: first draw', async ({ page }) => {
     await expect(page.getByTestId('stream-row').first()).toBeVisible({ timeout: 20_000 });
     took.push(await untilDrawn(page));
   }
-  report(`placement matrix: first draw, ${streams} streams`, 'ms', took, { p95: 300 });
+  report(`placement matrix: first draw, ${streams} streams`, 'ms', took, forWork({ p95: 300 }));
 });
 
 for (const [what, move] of [
@@ -46,7 +46,7 @@ for (const [what, move] of [
     clearInterval(busy);
     const late = frames.filter((ms) => ms > 20).length;
     report(`placement matrix: frame interval while ${what}, ${streams} streams`, 'ms', frames, { p99: 20 });
-    report(`placement matrix: frame time while ${what}, ${streams} streams`, 'ms', work, { p95: 16 });
+    report(`placement matrix: frame time while ${what}, ${streams} streams`, 'ms', work, forWork({ p95: 16 }));
     console.log(`${late} of ${frames.length} frames over 20 ms: ${((100 * late) / frames.length).toFixed(2)} %`);
   });
 
@@ -58,7 +58,7 @@ test('placement matrix: main thread during polling', async ({ browser, page }) =
   await new Promise((resolve) => setTimeout(resolve, 65_000));
   const tasks = mainThreadTasks(await browser.stopTracing());
   clearInterval(busy);
-  report(`task time, placement matrix, ${streams} streams`, 'ms', tasks, { max: 100 });
+  report(`task time, placement matrix, ${streams} streams`, 'ms', tasks, forWork({ max: 100 }));
 });
 
 /** Every fourth stream is written to, so that its row changes with each poll. */

@@ -1,5 +1,5 @@
 import { test } from '@playwright/test';
-import { report } from '../../src/testing/bench-results';
+import { forWork, report } from '../../src/testing/bench-results';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { chooseRole, openDemo } from '../support/console';
 import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
@@ -15,7 +15,7 @@ const start = (streams: number) =>
   startScriptedWorld(generateCluster({ servers, streams, accounts: 20, r3Share: 1, consumersPerStream: 1 }));
 
 for (const [streams, limit] of [
-  [1_000, { p95: 2_000 }],
+  [1_000, forWork({ p95: 2_000 })],
   [10_000, {}],
 ] as const) {
   test(`sign-in to complete view, ${streams} streams`, async ({ browser }) => {

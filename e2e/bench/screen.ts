@@ -1,5 +1,5 @@
 import { expect, type Browser, type Page } from '@playwright/test';
-import { report } from '../../src/testing/bench-results';
+import { forWork, report } from '../../src/testing/bench-results';
 import { goTo } from '../support/console';
 import { mainThreadTasks } from './trace';
 
@@ -22,5 +22,5 @@ export async function reportMainThread(browser: Browser, page: Page, streams: nu
   // A fixed measurement window, not a wait for a condition.
   await new Promise((resolve) => setTimeout(resolve, 30_000));
   const tasks = mainThreadTasks(await browser.stopTracing());
-  report(`task time, stream list, ${streams} streams`, 'ms', tasks, { max: 100 });
+  report(`task time, stream list, ${streams} streams`, 'ms', tasks, forWork({ max: 100 }));
 }

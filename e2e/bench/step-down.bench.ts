@@ -1,7 +1,7 @@
 import { expect, test, type Page } from '@playwright/test';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
 import { testedLines } from '../../scripts/nats-server/tested-lines.mjs';
-import { report } from '../../src/testing/bench-results';
+import { forWork, report } from '../../src/testing/bench-results';
 import { openHealthy } from '../support/console';
 import { recordMarks } from '../support/marks';
 import { hearAdvisories, startWorld } from '../support/world';
@@ -41,7 +41,12 @@ for (const line of testedLines('2.10', '2.9')) {
         }
         await page.getByRole('dialog').getByRole('button', { name: 'Close' }).last().click();
       }
-      report(`meta step-down, ${line}: click until shown`, 'ms', fromClick, line === newestLine ? { p95: 400 } : {});
+      report(
+        `meta step-down, ${line}: click until shown`,
+        'ms',
+        fromClick,
+        line === newestLine ? forWork({ p95: 400 }) : {},
+      );
       // 2.9 publishes no advisory for meta leader elections.
       if (fromAdvisory.length > 0) {
         report(`meta step-down, ${line}: advisory until shown`, 'ms', fromAdvisory, { p95: 300 });

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { report } from '../../src/testing/bench-results';
+import { forWork, report } from '../../src/testing/bench-results';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { goTo, openDemo } from '../support/console';
 import { startScriptedWorld, type ScriptedWorld } from '../support/scripted';
@@ -32,9 +32,7 @@ for (const servers of [9, 60]) {
     }
     const tasks = mainThreadTasks(await browser.stopTracing());
     clearInterval(writing);
-    report(`task time, failure impact, ${streams} streams on ${servers} servers`, 'ms', tasks, {
-      max: 100,
-    });
+    report(`task time, failure impact, ${streams} streams on ${servers} servers`, 'ms', tasks, forWork({ max: 100 }));
     const worst = tasks.toSorted((a, b) => b - a).slice(0, 5);
     console.log(`longest tasks: ${worst.map((ms) => ms.toFixed(1)).join(', ')} ms`);
   });

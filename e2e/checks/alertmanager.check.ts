@@ -6,6 +6,7 @@ import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
 import { launchService } from '../../scripts/service/process.mjs';
+import { report } from '../../src/testing/bench-results';
 import { startReceiver } from '../../src/testing/webhook-receiver';
 
 interface Alerting {
@@ -55,11 +56,12 @@ const test = base.extend<{ alerting: Alerting }>({
 
 test.describe.configure({ mode: 'parallel', timeout: 480_000 });
 
-/** Waits for the value, and prints how long that took. */
+/** Waits for the value, and reports how long that took. */
 async function timed(what: string, timeout: number, read: () => unknown, expected: unknown) {
   const start = Date.now();
   await expect.poll(read, { message: what, timeout, intervals: [250] }).toEqual(expected);
-  console.log(`${test.info().title}: ${what} after ${Math.round((Date.now() - start) / 1000)} s`);
+  const { name, max } = report(`${test.info().title}: ${what}`, 's', [(Date.now() - start) / 1000]);
+  console.log(`${name} after ${Math.round(max)} s`);
 }
 
 async function fire({ cluster, paged }: Alerting) {

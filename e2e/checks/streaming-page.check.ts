@@ -7,6 +7,7 @@ import {
   startStreamingPartitions,
   type StreamingServers,
 } from '../../scripts/streaming/system.mjs';
+import { report } from '../../src/testing/bench-results';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo } from '../support/console';
 import { openStreamingConsole, startMoveTarget, type StreamingConsoleOptions } from '../support/streaming';
@@ -63,6 +64,7 @@ async function time(page: Page, mode: string, event: string, cause: () => Promis
     return shown;
   };
   await expect.poll(record, { intervals: [20], timeout: 60_000 }).toMatch(wanted);
+  report(`NATS Streaming, ${mode}: ${event}`, 's', [(Date.now() - start) / 1000]);
 }
 
 for (const mode of ['page', 'service'] as const) {

@@ -6,6 +6,7 @@ import { choosePort, releasePort } from '../../scripts/cluster/ports.mjs';
 import { servePages } from '../../scripts/serve/page-server.mjs';
 import { serveCluster } from '../../scripts/service/for-cluster.mjs';
 import { demoBuild } from '../../scripts/setup/build.mjs';
+import { report } from '../../src/testing/bench-results';
 import { chooseTriage } from '../support/action-menu';
 import { writeNextBuild } from '../support/next-build';
 import { test as base, expect } from '../support/test';
@@ -34,7 +35,13 @@ const test = base.extend<Fixtures>({
     network.close();
   },
   proxy: ({ network }, use) => use(network.proxy),
-  wall: async ({ page }, use) => use(await watchWall(page, console.log)),
+  wall: async ({ page }, use, { title }) => {
+    const wall = await watchWall(page, (step, seconds, said) => {
+      report(`${title}: ${step}`, 's', [seconds]);
+      console.log(`${seconds.toFixed(1).padStart(5)} s  ${step.padEnd(34)} ${said}`);
+    });
+    await use(wall);
+  },
   place: async ({}, use) => {
     const place = { folder: makeTemporaryFolder(), port: await choosePort() };
     await use(place);

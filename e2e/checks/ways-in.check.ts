@@ -8,6 +8,7 @@ import { newestLine } from '../../scripts/nats-server/lines.mjs';
 import { launchService } from '../../scripts/service/process.mjs';
 import { run } from '../../scripts/setup/run.mjs';
 import { prepareBareServers, type BareServer } from '../../src/testing/bare-server';
+import { excessOf, forWork, report } from '../../src/testing/bench-results';
 import { helmConfig } from '../../src/testing/helm-config';
 import { chooseAction } from '../support/action-menu';
 import { expectCleanInBothThemes } from '../support/axe';
@@ -150,7 +151,8 @@ for (const way of ways) {
     await openStreams(page);
     const seconds = (performance.now() - begun) / 1000;
     console.log(`${way.title}: streams on screen ${seconds.toFixed(1)} s after the command`);
-    expect.soft(seconds).toBeLessThan(5);
+    const start = report(`from the command to the streams: ${way.title}`, 's', [seconds], forWork({ max: 5 }));
+    expect.soft(excessOf(start)).toBeNull();
     await createAndStepDown(page, way);
     await page
       .getByRole('navigation')

@@ -33,8 +33,11 @@ export interface WallWatch {
   keepsSaying(words: RegExp, seconds: number): Promise<void>;
 }
 
-/** Call before the wall is opened. `print` gets a line for each step. */
-export async function watchWall(page: Page, print: (line: string) => void = () => undefined): Promise<WallWatch> {
+/** Call before the wall is opened. `onStep` is told how long each step took, and what the wall then said. */
+export async function watchWall(
+  page: Page,
+  onStep?: (name: string, seconds: number, said: string) => void,
+): Promise<WallWatch> {
   const errors: string[] = [];
   page.on('pageerror', ({ message }) => errors.push(message));
   await page.addInitScript(reportGreenWhileNotLive);
@@ -45,7 +48,6 @@ export async function watchWall(page: Page, print: (line: string) => void = () =
         expect(await page.evaluate(readWall)).toMatch(words);
         await delay(100);
       }
-      print(`${seconds.toFixed(1).padStart(5)} s  unchanged`);
     },
     async step(name, act, words, timeout = 60_000) {
       const began = Date.now();
@@ -53,7 +55,7 @@ export async function watchWall(page: Page, print: (line: string) => void = () =
       let said = '';
       const read = async () => (said = await page.evaluate(readWall).catch(() => 'loading'));
       await expect.poll(read, { message: name, timeout, intervals: [100] }).toMatch(words);
-      print(`${((Date.now() - began) / 1000).toFixed(1).padStart(5)} s  ${name.padEnd(34)} ${said}`);
+      onStep?.(name, (Date.now() - began) / 1000, said);
       expect(errors).toEqual([]);
     },
   };

@@ -1,28 +1,21 @@
-import { appendFileSync, mkdirSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { addResult, type BenchResult, type Bounds, type Limit } from '../../scripts/performance/results.mjs';
+import { describeResult, verdictOf } from '../../scripts/performance/verdict.mjs';
+import { slowness } from '../../scripts/test/machine-speed.mjs';
 
-/** Upper limits in the result's unit. `npm run bench` fails if one is exceeded. */
-type Limit = Readonly<Partial<Record<'median' | 'p95' | 'p99' | 'max', number>>>;
+export type { Limit };
 
-/** One line of the table that `npm run bench` prints. */
-export interface BenchResult {
-  readonly name: string;
-  readonly unit: 'ms' | 'KiB/min' | 'KiB' | 'MiB' | 's' | 's/min' | '%';
-  readonly n: number;
-  readonly median: number;
-  readonly p95: number;
-  readonly p99: number;
-  readonly max: number;
-  readonly limit: Limit;
-}
+/** The limit for the time of a computation on the reference machine. It is judged as a ratio to the machine's speed. */
+export const forWork = (bounds: Bounds): Limit => ({ ...bounds, isWork: true });
 
-/** Appends a result to the configured results file as a JSON line. */
+/** Keeps a result for the manual's tables. `npm run bench` fails if a result of its own run exceeds its limit. */
 export function report(name: string, unit: BenchResult['unit'], values: readonly number[], limit: Limit = {}) {
-  const file = process.env['CONCLAVE_BENCH_FILE'] ?? '.cache/bench/results.jsonl';
-  mkdirSync(dirname(file), { recursive: true });
   const sorted = [...values].sort((a, b) => a - b);
   const at = (share: number) => sorted[Math.min(sorted.length - 1, Math.ceil(share * sorted.length) - 1)] ?? NaN;
-  const [median, p95, p99, max] = [at(0.5), at(0.95), at(0.99), at(1)];
-  const result: BenchResult = { name, unit, n: values.length, median, p95, p99, max, limit };
-  appendFileSync(file, `${JSON.stringify(result)}\n`);
+  const figures = { n: values.length, median: at(0.5), p95: at(0.95), p99: at(0.99), max: at(1) };
+  const result: BenchResult = { name, unit, ...figures, limit, slowness: slowness(), at: Date.now() };
+  addResult(result);
+  return result;
 }
+
+/** For a check to assert on: the result in words if it exceeds its limit, unless it is a known miss that is no worse. */
+export const excessOf = (result: BenchResult) => (verdictOf(result) === 'over' ? describeResult(result) : null);

@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { periods } from '../collect/rounds/periods';
 import { BalancesModule } from '../engine/modules/balances/module';
 import { DiagnosisModule } from '../engine/modules/diagnosis/module';
-import { report } from './bench-results';
+import { forWork, report } from './bench-results';
 import { startTestPage } from './engine/test-page';
 import { generateCluster, nodeOf } from './scripted-server/cluster';
 import { startScriptedServer } from './scripted-server/scripted-server';
@@ -68,7 +68,12 @@ test('the rules take no more time per stream as a cluster grows', { timeout: 900
     for (const [state, times] of Object.entries(await measure(streams))) {
       const mean = times.reduce((sum, time) => sum + time) / times.length;
       report(`rules per round, ${streams} streams, ${state}`, 'ms', times);
-      report(`rules per round, ${streams} streams, ${state}: mean`, 'ms', [mean], { max: periods.liveness / 10 });
+      report(
+        `rules per round, ${streams} streams, ${state}: mean`,
+        'ms',
+        [mean],
+        forWork({ max: periods.liveness / 10 }),
+      );
       perStream.set(state, [...(perStream.get(state) ?? []), mean / streams]);
     }
   for (const [state, [smallest = 0, ...larger]] of perStream)

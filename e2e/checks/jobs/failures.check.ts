@@ -79,5 +79,5 @@ test('replace every replica of a dead server', async ({ page }, { title }) => {
   await user.enter(`${server} ${count}`, { field: dialog.getByLabel('Confirmation') });
   await user.click(start);
   await expect(dialog).toContainText(`Finished: ${count} of ${count} done.`, { timeout: 400_000 });
-  user.end(`${title} (${count} streams)`, 6);
+  user.end(title, 6);
 });

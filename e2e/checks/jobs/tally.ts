@@ -1,4 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
+import { report } from '../../../src/testing/bench-results';
 import { expect } from '../../support/test';
 
 export const patient = { timeout: 120_000 };
@@ -54,6 +55,7 @@ export function startTally(page: Page) {
       const seconds = ((performance.now() - start) / 1000).toFixed(1);
       const figures = Object.entries(count).map(([unit, value]) => `${unit} ${String(value)}`);
       console.log(`${job}: ${figures.join(', ')}, ${seconds} s`);
+      for (const [what, value] of Object.entries(count)) report(`${job}: ${what}`, '', [value]);
       expect(count.steps, job).toBeLessThanOrEqual(maxSteps);
     },
   };

@@ -1,9 +1,10 @@
+import { excessOf, forWork, report } from '../../../src/testing/bench-results';
 import { expect, test } from '../../support/test';
 import { timeFirstView } from './first-view';
 import { median } from './median';
 import { largeSubject, realSubject, subjectsOfEachTest } from './subjects';
 
-const maxFirstViewMs = 300;
+const limit = forWork({ median: 300 });
 
 test.use({ trace: 'off' });
 const subjects = subjectsOfEachTest();
@@ -24,7 +25,8 @@ for (const [size, start] of [
         const times = views.map((view) => Math.round(view[since])).sort((a, b) => a - b);
         console.log(`${screen}, ${size} streams, ${since}: median ${median(times)} ms of ${times.join(' ')}`);
       }
-      expect.soft(median(views.map(({ sinceSocket }) => sinceSocket))).toBeLessThanOrEqual(maxFirstViewMs);
+      const took = views.map(({ sinceSocket }) => sinceSocket);
+      expect.soft(excessOf(report(`first view: ${screen}, ${size} streams`, 'ms', took, limit))).toBeNull();
     }
   });
 }

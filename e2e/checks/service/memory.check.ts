@@ -1,12 +1,13 @@
 import { execFileSync } from 'node:child_process';
 import { setTimeout as measureFor } from 'node:timers/promises';
+import { excessOf, report } from '../../../src/testing/bench-results';
 import { expect, test } from '../../support/test';
 import { median } from './median';
 import { open, signedInBrowser } from './pages';
 import { largeSubject, realSubject, subjectsOfEachTest } from './subjects';
 
 const soakMinutes = Number(process.env['CONCLAVE_SOAK_MINUTES'] ?? 20);
-const maxResidentMiB = 300;
+const limit = { max: 300 };
 const minute = 60_000;
 
 const subjects = subjectsOfEachTest();
@@ -34,7 +35,8 @@ test(`memory over ${soakMinutes} minutes`, async ({ browser }) => {
   }
   for (const [index, values] of peaks.entries()) {
     const quarter = Math.ceil(values.length / 4);
-    expect.soft(Math.max(...values)).toBeLessThanOrEqual(maxResidentMiB);
+    const name = `memory of the service, ${index === 0 ? '30' : '10,000'} streams`;
+    expect.soft(excessOf(report(name, 'MiB', values, limit))).toBeNull();
     // Steady: buffers have filled by half-time, so the last quarter needs no more than the one before.
     const [earlier, last] = [values.slice(-2 * quarter, -quarter), values.slice(-quarter)];
     expect.soft(median(last)).toBeLessThanOrEqual(1.05 * median(earlier));

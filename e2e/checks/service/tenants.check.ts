@@ -12,6 +12,7 @@ import type { JobReport, JobUpdate } from '../../../src/domain/account/queries/c
 import type { FetchResult } from '../../../src/domain/account/queries/consume';
 import type { ConsumerModel } from '../../../src/domain/cluster/model/cluster-model';
 import { Codec } from '../../../src/engine/codec';
+import { excessOf, forWork, report } from '../../../src/testing/bench-results';
 import { bearer } from '../../support/frame-tokens';
 import type { Visitor } from '../../support/operations';
 import { afterServices, stopServices } from '../../support/service';
@@ -50,7 +51,7 @@ function startReader(url: string) {
 }
 
 /** Runs `use` on so many pages of one tenant. A refusal for its budget is a result. */
-async function beside<T>(pages: number, use: (page: Visitor, n: number) => Promise<T>, readsWithin = 500) {
+async function beside<T>(pages: number, use: (page: Visitor, n: number) => Promise<T>) {
   const other = await world.visitFrame({ account: bravo.account });
   const own = await times(pages, () => world.visitFrame({ account: alpha.account }));
   const took: number[] = [];
@@ -68,7 +69,8 @@ async function beside<T>(pages: number, use: (page: Visitor, n: number) => Promi
   console.log(
     `${test.info().title}: slowest of ${took.length} reads ${Math.round(Math.max(...took))} ms, peak so far ${Math.round(memory.peak() / MiB)} MiB (resident: ${resident} MiB)`,
   );
-  expect.soft(Math.max(...took)).toBeLessThan(readsWithin);
+  const reads = report(`${test.info().title}: the reads of another tenant`, 'ms', took, forWork({ max: 500 }));
+  expect.soft(excessOf(reads)).toBeNull();
   expect(memory.peak()).toBeGreaterThan(50 * MiB);
   expect(other.messages.filter((one) => one.type === 'status' && one.status.link !== 'live')).toEqual([]);
   expect(world.service.output()).not.toMatch(/Lost the connection|Reconnected|Internal error/);
@@ -136,8 +138,7 @@ test('three pages publish 300 messages of 900 kB each', async () => {
 });
 
 test('thirty pages publish such messages', async () => {
-  // The service unpacks ten requests at a time, which bounds their memory. A read waits behind the other twenty.
-  expect(await beside(30, (page) => publish(page, 60), 2000)).toContain('refused');
+  expect(await beside(30, (page) => publish(page, 60))).toContain('refused');
 });
 
 test('ten pages list 200,000 keys', async () => {

@@ -6,6 +6,7 @@ import { readChannel } from '../../../scripts/streaming/client.mjs';
 import { publishMany } from '../../../scripts/streaming/fill.mjs';
 import { ensureStreamingServer } from '../../../scripts/streaming/ensure.mjs';
 import { startStreamingGroup, type StreamingServers } from '../../../scripts/streaming/system.mjs';
+import { report } from '../../testing/bench-results';
 import { moving } from '../../testing/engine/move';
 import { signInTo } from '../../testing/engine/streaming-sign-in';
 import { held } from '../../testing/held-memory';
@@ -34,29 +35,29 @@ async function filled(count: number, data: Uint8Array): Promise<StreamingServers
   return old;
 }
 
-async function perSecond(count: number, work: () => Promise<unknown>): Promise<string> {
+async function reportRate(what: string, count: number, work: () => Promise<unknown>) {
   const start = performance.now();
   await work();
-  return Math.round((count * 1000) / (performance.now() - start)).toLocaleString('en');
+  const rate = Math.round((count * 1000) / (performance.now() - start));
+  report(`NATS Streaming, messages a second: ${what}`, '', [rate]);
+  console.log(`${what}: ${rate} messages a second`);
 }
 
 it('the rate of the copy beside that of a plain read', async () => {
   const count = 100_000;
   const old = await filled(count, body);
-  const lines = [
-    `plain read with the official client: ${await perSecond(count, () => readChannel(old, 'bulk', count))}`,
-  ];
+  await reportRate('plain read', count, () => readChannel(old, 'bulk', count));
   for (const replicas of [1, 3]) {
     const move = await open(signInTo(old), { replicas });
     await move.copy();
-    const copied = await perSecond(count, () => move.until('all is copied', ({ channels }) => channels[0]?.left === 0));
-    const proven = await perSecond(count, move.following);
-    lines.push(`copy to R${replicas}: ${copied}; reading both back: ${proven}`);
+    await reportRate(`copy to R${replicas}`, count, () =>
+      move.until('all is copied', ({ channels }) => channels[0]?.left === 0),
+    );
+    await reportRate(`reading back from R${replicas}`, count, move.following);
     expect((await move.following()).channels).toMatchObject([{ copied: count, provenThrough: count }]);
     closePages();
     await api('STREAM.DELETE.bulk');
   }
-  console.log(`Messages of 200 bytes a second, of ${count}\n${lines.join('\n')}`);
 }, 600_000);
 
 it('memory does not grow with what is copied', async () => {

@@ -9,6 +9,7 @@ import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { serverName } from '../../domain/base/ids';
 import { replicaBytes } from '../../domain/cluster/model/replica-size';
 import { ClusterModule } from '../../engine/modules/cluster/module';
+import { report } from '../bench-results';
 import { leaderOf } from '../engine/operate';
 import { served, type Served } from './served';
 
@@ -107,6 +108,13 @@ describeLines('2.10')('one cluster at all levels, on %s', (line) => {
       console.log(
         `${one.fault}, ${name}: ${steps.map(({ at, state }) => `${(at / 1000).toFixed(1)} s ${state}`).join(' | ')}`,
       );
+      const secondsUntil = (shown: RegExp) =>
+        steps
+          .filter(({ state }) => shown.test(state))
+          .map(({ at }) => at / 1000)
+          .slice(0, 1);
+      report(`${one.fault}, ${name}: no longer green`, 's', secondsUntil(/^(?!ok)/));
+      report(`${one.fault}, ${name}: its finding`, 's', secondsUntil(new RegExp(one.code)));
       for (const green of [/^ok/, /healthy/]) {
         const first = steps.findIndex(({ state }) => !green.test(state));
         expect.soft(steps[first]?.at, name).toBeLessThan(name === 'API only' ? 15_000 : 7000);

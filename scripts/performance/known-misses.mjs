@@ -1,0 +1,14 @@
+// @ts-check
+
+/**
+ * Results that are known to exceed their limit, by name. Such a result fails a run only beyond `upTo`, which has the unit and
+ * the reference of its limit. Remove an entry when its cause is mended. The manual lists each with `what` and `why`.
+ * @type {Readonly<Record<string, { upTo: import('./results.mjs').Bounds, what: string, why: string }>>}
+ */
+export const knownMisses = {
+  'thirty pages publish such messages: the reads of another tenant': {
+    upTo: { max: 1000 },
+    what: "A tenant's slowest read while thirty pages of another publish large messages",
+    why: 'The service unpacks ten requests at a time, whoever sent them, so a read waits behind the large ones.',
+  },
+};
