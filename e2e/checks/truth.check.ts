@@ -2,7 +2,7 @@ import { expect, test } from '../support/test';
 import { startWorld } from '../support/world';
 import { Facts } from './truth/facts';
 import { scenarios } from './truth/scenarios';
-import { watchPages, type Row } from './truth/watch';
+import { noFaults, watchPages, type Row } from './truth/watch';
 import { loadavg } from 'node:os';
 
 const rows: (Row & { readonly name: string; readonly load: number })[] = [];
@@ -31,7 +31,7 @@ for (const scenario of scenarios) {
       await facts.stop();
       const row = await watched.finish(facts, scenario.floor);
       rows.push({ name: scenario.name, ...row, load: Math.round(loadavg()[0] ?? 0) });
-      expect(row).toMatchObject({ falseGreen: 0, falseAlarm: 0, hidden: 0, pageErrors: 0 });
+      expect(row).toMatchObject(noFaults);
     } finally {
       await facts.stop();
       await world.dispose();

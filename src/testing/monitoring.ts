@@ -1,3 +1,4 @@
+import { setTimeout as pause } from 'node:timers/promises';
 import type { Cluster } from '../../scripts/cluster/cluster.mjs';
 
 /** What the servers report over HTTP at one time. Tests compare the page with this. */
@@ -58,8 +59,11 @@ export async function sampleServers(cluster: Cluster, timeoutMs = slow): Promise
   return { from, to, streams };
 }
 
-/** Samples continuously until stopped. Drops samples that time out because a server was frozen. */
-export function keepSampling(cluster: Cluster) {
+/**
+ * Samples continuously until stopped. Drops samples that time out because a server was frozen. Without a pause between
+ * samples, this keeps a core busy.
+ */
+export function keepSampling(cluster: Cluster, pauseMs = 0) {
   const samples: ClusterSample[] = [];
   const failures: unknown[] = [];
   const stopping = new AbortController();
@@ -71,7 +75,10 @@ export function keepSampling(cluster: Cluster) {
     }
   };
   const done = (async () => {
-    while (!stopping.signal.aborted) await sample();
+    while (!stopping.signal.aborted) {
+      await sample();
+      await pause(pauseMs);
+    }
   })();
   return {
     samples,

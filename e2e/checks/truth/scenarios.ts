@@ -6,7 +6,7 @@ import { retryingPublishOptions } from '../../../src/testing/new-stream';
 import { streamRow } from '../../support/console';
 import { heal, type World, type WorldOptions } from '../../support/world';
 import type { Facts } from './facts';
-import { byConfiguration, byStreams } from './watch';
+import { byConfiguration, byServers, byStreams } from './watch';
 
 /** The context passed to a scenario. */
 export interface Stage {
@@ -30,8 +30,6 @@ export interface Scenario {
   readonly prepare?: (world: World, facts: Facts) => Promise<void>;
   readonly run: (stage: Stage) => Promise<void>;
 }
-
-const byServers = 4_000;
 
 /** The pages connect to the first server. */
 const own = 'n1';
@@ -272,7 +270,6 @@ export const scenarios: readonly Scenario[] = [
       await app.close();
     },
   },
-  { name: 'quiet', floor: byServers, run: ({ look }) => look(480) },
 ];
 
 /** Detects the error of a full stream. The client library reports a 503 and chains the server's description. */

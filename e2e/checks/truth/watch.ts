@@ -27,6 +27,9 @@ export interface Row extends Score {
   readonly pageErrors: number;
 }
 
+/** What every row must have. */
+export const noFaults = { falseGreen: 0, falseAlarm: 0, hidden: 0, pageErrors: 0 };
+
 export interface Watched {
   readonly pages: readonly Page[];
   /** When each server was stopped. */
@@ -40,6 +43,8 @@ const consumers = '[data-testid="consumer-row"]';
 
 /** Time until a server is down (ms). While it is late, its streams have lost their green but keep their leader. */
 const untilDown = 6_000;
+/** Time until a server poll reflects a change (ms). */
+export const byServers = 4_000;
 /** Time until a stream poll reflects changes in message flow (ms). */
 export const byStreams = 9_000;
 /** Time until a poll reflects another client's change to a configuration (ms). */
@@ -48,7 +53,7 @@ export const byConfiguration = byStreams + 10_000;
 /** Opens the cluster's pages and records all that they show. `consumersOf` (`ACCOUNT/STREAM`) adds that stream's consumers. */
 export async function watchPages(browser: Browser, world: World, consumersOf: string | null): Promise<Watched> {
   const begun = Date.now();
-  const context = await browser.newContext({ viewport: { width: 1440, height: 1800 } });
+  const context = await browser.newContext({ viewport: { width: 1440, height: 2600 } });
   const errors: string[] = [];
   const open = async (place: string, selector: string, key: readonly string[], attributes: readonly string[]) => {
     const page = await context.newPage();

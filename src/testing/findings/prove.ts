@@ -1,4 +1,3 @@
-import '../engine/websocket';
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { expect } from 'vitest';
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
@@ -7,8 +6,8 @@ import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding, Severity } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
 import type { EngineDeps } from '../../engine/deps';
-import { startTestPage } from '../engine/test-page';
 import { statedTime } from '../stated-times';
+import { watchIncidents } from './watch-incidents';
 
 /** One failure on real servers. */
 export interface Failure {
@@ -23,23 +22,13 @@ export interface Failure {
   readonly clearsWithin?: number;
 }
 
-/** Connects an engine to a cluster as its system account user. */
+/** Watches a cluster's incidents, and proves findings on it. */
 export async function watchFindings(
   cluster: Cluster,
   request: Partial<ConnectRequest> = {},
   deps: Partial<EngineDeps> = {},
 ) {
-  const page = startTestPage(deps);
-  const connected = await page.call('connect', {
-    urls: cluster.servers.filter(({ kind }) => kind !== 'leaf').map(({ wsUrl }) => wsUrl),
-    credentials: request.credentials ?? { kind: 'password', ...cluster.logins.admin },
-    inboxPrefix: null,
-    accountPrefix: '{account}.$JS.API',
-    ...request,
-  });
-  expect(connected).toMatchObject({ ok: true });
-  const incidents = page.watch('incidents');
-  await incidents.until(() => true, 'the rules');
+  const { page, incidents } = await watchIncidents(cluster, request, deps);
 
   /** Causes a failure, waits for its finding for the stated time, repairs it and waits for it to clear. */
   async function prove({ code, severity, subject = '', cause, repair, clearsWithin = 120_000 }: Failure) {
