@@ -16,6 +16,8 @@ const exampleOf = (/** @type {string} */ name) => `docs/operate/examples/${name}
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
 export const guards = {
+  // It takes two minutes, so it runs after any change to what the browser shows.
+  screens: [...within('src', 'app/ flows/ pages/ state/ text/ ui/ widgets/ service/access/ service/walls/'), 'public/'],
   browser: [
     ...within('src/flows', 'client/ restore/ stream-content/'),
     ...within('src/state', 'account/ sign-in/ stored/'),
@@ -53,7 +55,7 @@ export const guards = {
   ],
   'levels/footprint': ['src/engine/modules/echo/', 'src/collect/rounds/'],
   'levels/recipes': ['src/domain/session/access/recipes', 'src/domain/session/access/snippet', exampleOf('accounts.')],
-  'slow-links': [...within('src/collect', '* intake/ polls/ rounds/'), 'src/domain/cluster/facts/'],
+  'slow-links': [...within('src/collect', '* intake/ polls/ rounds/'), 'src/domain/cluster/facts/', 'src/transport/'],
   'lost-disks': [
     ...within('src/domain/cluster', 'losses/ inventory/ known-clusters/ diagnosis/expected/'),
     ...['src/domain/actions/expected/', 'src/engine/modules/expected/', 'src/flows/expected/', 'src/pages/expected/'],
@@ -66,15 +68,19 @@ export const guards = {
     'index.html',
     'vite.config.ts',
   ],
-  truth: within('src/domain/cluster', 'assembly/* meta/ model/presence'),
+  truth: [...within('src/domain/cluster', 'assembly/* meta/ model/presence'), 'src/state/cluster/'],
   emergency: [...within('src/commands', 'audit rescue'), 'src/domain/actions/audit/', 'src/engine/modules/audit/'],
   calm: within('src/domain/cluster', 'lag/ raft/'),
-  findings: [...within(diagnosis, '* accounts/ conclave/ meta/ replicas/ servers/'), 'docs/reference/findings.md'],
+  findings: [
+    ...within(diagnosis, '* accounts/ conclave/ meta/ replicas/ servers/ work/'),
+    'src/domain/cluster/losses/',
+    'docs/reference/findings.md',
+  ],
   'workloads/generated': [`${diagnosis}/work/`, 'src/domain/cluster/balance/', 'src/engine/modules/balances/'],
   'workloads/known': [`${diagnosis}/work/`, 'src/domain/cluster/balance/'],
   'workloads/busy': ['src/domain/cluster/balance/', 'src/domain/cluster/losses/'],
   plans: [...peerChanges, 'src/domain/actions/rules/', 'src/domain/config/removal/'],
-  quiet: ['src/engine/modules/diagnosis/', 'src/domain/cluster/incidents/'],
+  quiet: ['src/engine/modules/diagnosis/', ...within('src/domain/cluster', 'balance/ incidents/ lag/')],
   repairs: ['src/text/findings/', 'src/domain/actions/commands/rebuild'],
   replicas: ['commands', 'domain/cluster', 'engine/modules', 'flows'].map((layer) => `src/${layer}/verification/`),
   fleet: ['src/collect/polls/', 'src/domain/cluster/model/', 'src/state/cluster/'],
@@ -99,6 +105,7 @@ export const guards = {
   ],
   'questions/fortnight': [
     'src/service/state/',
+    'src/engine/serving/',
     'src/domain/cluster/trends/',
     ...within('src/engine/modules', 'history/ activity/ trends/'),
   ],
@@ -113,10 +120,10 @@ export const guards = {
   ],
   parity: ['src/domain/replies/', 'src/domain/base/', 'src/lib/', 'src/text/format'],
   jobs: ['src/flows/', 'src/domain/config/form/', ...within('src/state', '* actions/')],
-  keyboard: within('src/ui', 'dialog keep-focus keys menu offer-focus popover use-shared-focus data-table/'),
-  'service/first-view': ['src/app/service/', 'src/service/*'],
+  keyboard: within('src/ui', 'dialog keep-focus keys menu offer-focus place popover use-shared-focus data-table/'),
+  'service/first-view': ['src/app/service/', 'src/service/*', ...within('src/ui', 'lazy-component data-table/')],
   'service/load': ['src/service/cluster-session', 'src/service/served-cluster'],
-  'service/memory': ['src/service/memory', 'src/service/clusters/run-cluster'],
+  'service/memory': ['src/service/memory', 'src/service/clusters/run-cluster', 'src/domain/cluster/assembly/streams.'],
   alertmanager: ['src/service/webhook/'],
   prometheus: ['src/service/metrics/', 'deploy/prometheus/'],
   'deploy/chart': ['deploy/helm/'],
@@ -132,7 +139,11 @@ export const guards = {
   package: ['package.json', 'vite.service.config.ts', 'scripts/prepare.mjs'],
   'streaming/engine': ['collect', 'commands', 'domain', 'wire'].map((layer) => `src/${layer}/streaming/`),
   'streaming/pages': ['src/pages/streaming/', 'src/flows/streaming-move/', 'src/engine/modules/streaming'],
-  properties: ['src/lib/', ...within('src/domain', 'base/ account/bodies/ config/schema/')],
+  properties: [
+    'src/lib/',
+    ...within('src/engine', 'tenant/ modules/activity/'),
+    ...within('src/domain', 'base/ account/bodies/ config/schema/'),
+  ],
 };
 
 /**

@@ -45,6 +45,25 @@ test('a part depends on the test code that it imports, and not on the unit tests
   expect(dueAfter('package-lock.json')).toEqual(Object.keys(parts));
 });
 
+// Each of these files has had a fault that only this part found.
+test.each([
+  ['src/domain/cluster/assembly/rounds.ts', 'truth'],
+  ['src/state/cluster/use-late-marks.ts', 'truth'],
+  ['src/engine/serving/watch.ts', 'questions/fortnight'],
+  ['src/engine/modules/activity/stream-changes.ts', 'properties'],
+  ['src/domain/cluster/balance/unread.ts', 'workloads/generated'],
+  ['src/domain/cluster/balance/flows.ts', 'quiet'],
+  ['src/domain/cluster/diagnosis/work/max-deliver.ts', 'findings'],
+  ['src/domain/cluster/losses/compare.ts', 'findings'],
+  ['src/ui/place.ts', 'keyboard'],
+  ['src/domain/cluster/assembly/streams.ts', 'service/memory'],
+  ['src/ui/lazy-component.tsx', 'service/first-view'],
+  ['src/domain/config/stream/rules-sources.ts', 'rules'],
+  ['src/transport/deadline.ts', 'slow-links'],
+])('a change to %s makes %s due', (file, part) => {
+  expect(dueAfter(file)).toContain(part);
+});
+
 test('no build depends on a test', () => {
   expect(buildInputs()).toContain('src/service/main.ts');
   expect(buildInputs().filter((file) => /\.test\.|\/testing\//.test(file))).toEqual([]);

@@ -36,12 +36,19 @@ const providers = {
   },
 };
 
+/** @type {Map<Need, Promise<Record<string, string | undefined>>>} */
+const provided = new Map();
+
 /**
+ * Obtains each thing once, however many parts need it.
  * @param {readonly Need[]} needs
  * @returns {Promise<Record<string, string | undefined>>} environment variables; rejects if anything cannot be had
  */
 export async function provide(needs) {
   const env = {};
-  for (const need of needs) Object.assign(env, await providers[need]());
+  for (const need of needs) {
+    if (!provided.has(need)) provided.set(need, providers[need]());
+    Object.assign(env, await provided.get(need));
+  }
   return env;
 }

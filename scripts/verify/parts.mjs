@@ -3,43 +3,10 @@
  * Everything that `npm test` leaves out. A name stands for all parts that begin with it: `matrix` for `matrix/page`.
  * `guards.mjs` has the source that each part guards.
  */
-import { readFileSync } from 'node:fs';
 import { listFiles } from '../setup/checkout.mjs';
-import { root } from '../setup/run.mjs';
+import { browserTests, checks, filtered, mentions, onServers, units } from './kinds.mjs';
 
-/**
- * @typedef {object} Part
- * @property {string} what it checks
- * @property {'vitest' | 'playwright'} runner
- * @property {readonly string[]} args for the runner
- * @property {(file: string) => boolean} isOwnTest whether the runner takes this file
- * @property {readonly import('./needs.mjs').Need[]} needs
- * @property {Record<string, string>} [env]
- */
-
-/** @typedef {Omit<Part, 'what'>} Run */
-
-/** @param {string} file @param {string} text */
-const mentions = (file, text) => readFileSync(`${root}/${file}`, 'utf8').includes(text);
-
-/**
- * Both runners take a file if its path contains any of their arguments, or if all of those are options.
- * @param {RegExp} kind
- * @param {readonly string[]} args
- * @returns {Part['isOwnTest']}
- */
-function filtered(kind, args) {
-  const filters = args.filter((arg) => !arg.startsWith('-'));
-  return (file) => kind.test(file) && (filters.length === 0 || filters.some((filter) => file.includes(filter)));
-}
-
-/** @param {...string} files @returns {Run} */
-const units = (...files) => ({
-  runner: 'vitest',
-  args: ['--project=unit', ...files],
-  isOwnTest: filtered(/\.test\./, files),
-  needs: [],
-});
+/** @typedef {import('./kinds.mjs').Run & { what: string, isOnlyByName?: true }} Part `what` it checks */
 
 const filesWithProperties = () =>
   listFiles('src').filter((file) => /\.test\.tsx?$/.test(file) && mentions(file, "/property';"));
@@ -57,43 +24,23 @@ const otherRealTests = () =>
     .flatMap(listFiles)
     .filter((file) => file.includes('.real.test.') && !Object.values(apart).some((own) => file.startsWith(own)));
 
-/** @param {string} project of `vitest.config.ts` @param {...string} files @returns {Run} */
-const onServers = (project, ...files) => ({
-  runner: 'vitest',
-  args: [`--project=${project}`, ...files],
-  isOwnTest: filtered(new RegExp(`\\.${project.replace('-*', '')}(\\.test)?\\.(ts|mjs)$`), files),
-  needs: ['every server'],
-});
-
-/** @param {...string} files in `e2e/checks` @returns {Run} */
-const checks = (...files) => ({
-  runner: 'playwright',
-  args: ['--config=e2e/checks/playwright.config.ts', ...files],
-  isOwnTest: filtered(/^e2e\/checks\/.*\.check\.ts$/, files),
-  needs: ['newest server', 'browser'],
-});
-
-/** @param {'page' | 'service'} mode @param {string} filter by tags @returns {Run} */
-const browserTests = (mode, filter) => ({
-  runner: 'playwright',
-  args: [filter],
-  isOwnTest: (file) => file.endsWith('.e2e.ts') && mentions(file, /^--grep=(.+)/.exec(filter)?.[1] ?? ''),
-  needs: ['newest server', 'browser'],
-  env: { CONCLAVE_MODE: mode },
-});
-
 /** @type {Readonly<Record<string, Part>>} */
 export const parts = {
+  screens: {
+    what: 'The browser tests tagged @screens: tours of all screens, and the long journeys of single ones',
+    ...browserTests('page', '--grep=@screens'),
+  },
   browser: {
     what: 'The browser tests tagged @verify',
     ...browserTests('page', '--grep=@verify'),
   },
   'modes/page': {
-    what: 'The browser tests of CI, in page-only mode',
-    ...browserTests('page', '--grep-invert=@verify|@matrix'),
+    what: 'The browser tests of CI, in page-only mode. CI has run them, so this part runs only if it is named.',
+    ...browserTests('page', '--grep-invert=@screens|@verify|@matrix'),
+    isOnlyByName: true,
   },
   'modes/service': {
-    what: 'The browser tests of CI and those tagged @verify, through the service',
+    what: 'The browser tests of CI and those tagged @screens or @verify, through the service',
     ...browserTests('service', '--grep-invert=@matrix'),
   },
   'matrix/faults': {
@@ -103,6 +50,7 @@ export const parts = {
   'matrix/servers': {
     what: 'The tests on real servers, with their older release lines and all their cases',
     ...onServers('real', ...otherRealTests()),
+    load: 'busy',
   },
   'matrix/page': {
     what: 'The browser tests tagged @matrix: themes, states and sizes',
@@ -115,6 +63,7 @@ export const parts = {
   'levels/ways-in': {
     what: 'From the packed file to a new stream and a step-down, on each common set-up (needs Go, for the nats CLI)',
     ...checks('ways-in.check'),
+    load: 'alone',
   },
   'levels/truth': {
     what: 'One cluster at all levels of access: equal numbers, four faults, and 3,000 streams within the budget',
@@ -140,6 +89,7 @@ export const parts = {
     what: 'Signing in, the main screens, a step-down and a crash in Firefox and WebKit',
     ...checks('other-browsers.check'),
     needs: ['newest server', 'browser', 'other browsers'],
+    load: 'busy',
   },
   truth: {
     what: 'What the pages show while servers are killed, frozen or cut off, streams are full and consumers stall',
@@ -150,7 +100,7 @@ export const parts = {
     ...checks('checks/emergency/'),
   },
   calm: {
-    what: 'No replica is wrongly shown as lagging in ten minutes of normal traffic',
+    what: 'A replica that is held back is shown as lagging within 10 s',
     ...checks('calm.check'),
   },
   findings: {
@@ -172,15 +122,16 @@ export const parts = {
   plans: {
     what: 'Generated actions under traffic and kills, from 2.10 on: nothing disappears that the plan did not name',
     ...onServers('plans-*'),
+    load: 'busy',
   },
   quiet: {
-    what: 'Half an hour of traffic and hard but healthy workloads with a rolling restart raises no false finding',
-    ...onServers('findings', 'quiet.findings'),
-    env: { CONCLAVE_QUIET_MINUTES: process.env['CONCLAVE_QUIET_MINUTES'] ?? '30' },
+    what: 'Half an hour of traffic, hard but healthy workloads and a rolling restart: no false finding, mark or lag',
+    ...checks('quiet.check'),
   },
   repairs: {
     what: 'Each repair guide, from broken to healthy, with the messages counted',
     ...onServers('repairs'),
+    load: 'alone',
   },
   replicas: {
     what: 'Verifying replicas: damaged files are found, located and repaired, and busy healthy streams are equal',
@@ -189,6 +140,7 @@ export const parts = {
   fleet: {
     what: 'An account with 10,400 consumers: read at each level of access, one followed on screen, one acted on',
     ...onServers('real', apart.fleet),
+    load: 'busy',
   },
   maintenance: {
     what: 'Restarts through the pages under traffic: no message lost or doubled, no long pause, no webhook message',
@@ -217,10 +169,12 @@ export const parts = {
   'questions/steps': {
     what: 'Where a subject goes, what happened at a time, and the report: three steps each on the realistic cluster',
     ...checks('questions/steps'),
+    load: 'busy',
   },
   'questions/fortnight': {
     what: 'Fourteen simulated days of 10,000 streams: disk, memory, and a short outage found from its stream (needs Linux)',
     ...checks('questions/fortnight'),
+    load: 'busy',
   },
   'questions/audit': {
     what: 'The report beside `nats audit analyze` on a badly configured cluster, and what it must not hold (needs Go)',
@@ -242,27 +196,33 @@ export const parts = {
     args: ['--config=vitest.exports.config.ts'],
     isOwnTest: filtered(/\.cli\.ts$/, []),
     needs: ['newest server and 2.10', 'nats CLI'],
+    load: 'waiting',
   },
   parity: {
     what: 'The pages show the numbers of the nats CLI',
     ...checks('parity.check'),
     needs: ['newest server', 'browser', 'nats CLI'],
+    load: 'busy',
   },
   jobs: {
     what: 'The clicks, keys and seconds of the jobs of an operator; none may take more steps than it did',
     ...checks('checks/jobs/'),
+    load: 'busy',
   },
   keyboard: {
     what: 'Journeys by key presses alone with the focus in view; axe on dialogs and guides at 100, 200 and 400 % zoom',
     ...checks('checks/keyboard/', 'zoom.check'),
+    load: 'busy',
   },
   'service/first-view': {
     what: 'How soon a page of the service shows the cluster, with 30 and with 10,000 streams',
     ...checks('service/first-view.check'),
+    load: 'alone',
   },
   'service/load': {
     what: 'The requests of the service for 1, 10 and 50 pages, and a shortage of CPU',
     ...checks('service/load.check'),
+    load: 'busy',
   },
   'service/memory': {
     what: 'The memory of the service over 20 minutes',
@@ -287,6 +247,7 @@ export const parts = {
     what: 'The image, built and run with the settings of Compose and of the chart, also without quorum (needs root)',
     ...checks('deploy/image'),
     needs: ['newest server', 'browser', 'container tools'],
+    load: 'busy',
   },
   'single-sign-on': {
     what: 'Sign-in, a changed group, withdrawal and sign-out at a real provider, directly and through oauth2-proxy',
@@ -296,6 +257,7 @@ export const parts = {
   'service/tenants': {
     what: "Large fetches, series and key lists within 512 MiB, and another tenant's reads meanwhile (needs root)",
     ...checks('service/tenants.check'),
+    load: 'alone',
   },
   'wall/failures': {
     what: 'What a wall says while servers, the service and the network fail',
@@ -304,6 +266,7 @@ export const parts = {
   'wall/memory': {
     what: 'The memory of a wall over 10,000 polls',
     ...checks('wall-soak.check'),
+    load: 'busy',
   },
   'permissions/nats': {
     what: 'What each NATS user may publish and subscribe to, on the newest line and on 2.10',
@@ -314,18 +277,22 @@ export const parts = {
     what: 'Every operation of the service for each role and scope, in the cluster and in one account',
     ...checks('permissions-service.check'),
     needs: ['newest server and 2.10', 'browser'],
+    load: 'busy',
   },
   markup: {
-    what: '40 texts with markup are shown literally in 150 fields of a frame, the console and a wall',
+    what: 'Markup of ten kinds is shown literally in 150 fields of a frame, the console and a wall',
     ...checks('markup.check'),
+    load: 'busy',
   },
   embed: {
     what: 'Every case of a frame, with a host of the same site, of another site, and with a sandbox',
     ...checks('embed.check'),
+    load: 'busy',
   },
   package: {
     what: 'Installing from the packed file and from a git URL, then every screen without a WebSocket listener',
     ...checks('package.check'),
+    load: 'busy',
   },
   'streaming/engine': {
     what: 'NATS Streaming and the move to JetStream, in Node',

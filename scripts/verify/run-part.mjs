@@ -4,15 +4,18 @@ import { sizeVariable } from '../test/sizes.mjs';
 import { provide } from './needs.mjs';
 
 /**
- * Sets a part up and runs it.
+ * Sets a part up, unless that has been done, and runs it.
  * @param {string} name
  * @param {import('./parts.mjs').Part} part
- * @param {{ filters: readonly string[], endsAt: number }} options `filters` go to the runner; `endsAt` in Unix ms
+ * @param {object} options
+ * @param {readonly string[]} options.filters go to the runner
+ * @param {number} options.endsAt in Unix ms
+ * @param {(line: string) => void} options.say gets the part's output
  * @returns {Promise<{ result: 'passed' | 'failed' | 'out of time', seconds: number }>} the time without the set-up
  */
-export async function runPart(name, { runner, args, needs, env }, { filters, endsAt }) {
+export async function runPart(name, { runner, args, needs, env }, { filters, endsAt, say }) {
   const provided = await provide(needs).catch((/** @type {Error} */ error) => {
-    console.log(error.message);
+    say(error.message);
     return null;
   });
   if (provided === null) return { result: 'failed', seconds: 0 };
@@ -26,7 +29,7 @@ export async function runPart(name, { runner, args, needs, env }, { filters, end
   const mayBeEmpty = filters.length > 0 && isDivided ? ['--pass-with-no-tests'] : [];
   const { code } = await runPackage(program, [...command, ...args, ...filters, ...mayBeEmpty], {
     env: { ...provided, ...env, [sizeVariable]: 'verify' },
-    onLine: (line) => console.log(line),
+    onLine: say,
     // Playwright closes its browsers only at SIGINT.
     ...(endsAt < Infinity && { timeoutMs: Math.max(1, Math.ceil(endsAt - startedAt)), killSignal: 'SIGINT' }),
   });

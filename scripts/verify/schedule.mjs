@@ -1,0 +1,87 @@
+// @ts-check
+/**
+ * Which parts of `verify` run at the same time. Most parts wait for elections, polls and time limits, so several fit on a
+ * core. There are places for such parts, and other places for those that keep a core busy. Whenever a place is free, the
+ * first part of its kind in the queue starts. A part that measures time has the machine to itself.
+ */
+
+/** @typedef {'waiting' | 'busy' | 'alone'} Load */
+/** @typedef {{ load: Load, seconds: number }} Job `seconds`: how long it took last time */
+/** @typedef {Readonly<Record<Exclude<Load, 'alone'>, number>>} Places */
+
+/**
+ * With more parts at once, servers that are short of CPU hold elections that no test has asked for.
+ * @param {number} cores
+ * @param {number} slowness of each, as in `machine-speed.mjs`
+ * @returns {Places}
+ */
+export function placesFor(cores, slowness) {
+  const busy = Math.max(1, Math.round(cores / Math.max(1, slowness)));
+  return { busy, waiting: busy + 1 };
+}
+
+/**
+ * Those that run alone come first, because they could otherwise start only at the very end.
+ * @template {Job} T
+ * @param {readonly T[]} jobs the most urgent first
+ * @param {boolean} isTimeLimited if not, all will run, and they end soonest if the longest begin
+ * @returns {T[]}
+ */
+export function inOrder(jobs, isTimeLimited) {
+  const isAlone = (/** @type {Job} */ { load }) => Number(load === 'alone');
+  return jobs.toSorted((a, b) => isAlone(b) - isAlone(a) || (isTimeLimited ? 0 : b.seconds - a.seconds));
+}
+
+/**
+ * @template {Job} T
+ * @param {readonly T[]} jobs in order
+ * @param {Places} places
+ * @param {(job: T) => Promise<void>} run
+ */
+export async function runSideBySide(jobs, places, run) {
+  const queue = [...jobs];
+  /** @type {Map<T, Promise<unknown>>} */
+  const running = new Map();
+  while (queue.length + running.size > 0) {
+    const next = takeNext(queue, [...running.keys()], places);
+    if (next === undefined) await Promise.race(running.values());
+    else {
+      const ending = run(next).finally(() => running.delete(next));
+      running.set(next, ending);
+    }
+  }
+}
+
+/**
+ * How long `runSideBySide` takes if each job takes as long as last time.
+ * @param {readonly Job[]} jobs in order
+ * @param {Places} places
+ */
+export function expectedSeconds(jobs, places) {
+  const queue = [...jobs];
+  /** @type {(Job & { endsAt: number })[]} the next to end first */
+  const running = [];
+  let now = 0;
+  while (queue.length + running.length > 0) {
+    const next = takeNext(queue, running, places);
+    if (next === undefined) now = running.shift()?.endsAt ?? now;
+    else running.push({ ...next, endsAt: now + next.seconds });
+    running.sort((a, b) => a.endsAt - b.endsAt);
+  }
+  return now;
+}
+
+/**
+ * Removes the first job that may start now from the queue.
+ * @template {Job} T
+ * @param {T[]} queue
+ * @param {readonly Job[]} running
+ * @param {Places} places
+ * @returns {T | undefined}
+ */
+function takeNext(queue, running, places) {
+  const count = (/** @type {Load} */ kind) => running.filter(({ load }) => load === kind).length;
+  if (count('alone') > 0) return undefined;
+  const at = queue.findIndex(({ load }) => (load === 'alone' ? running.length === 0 : count(load) < places[load]));
+  return at < 0 ? undefined : queue.splice(at, 1)[0];
+}

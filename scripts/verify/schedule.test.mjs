@@ -1,0 +1,47 @@
+import { expect, test, vi } from 'vitest';
+import { expectedSeconds, inOrder, placesFor, runSideBySide } from './schedule.mjs';
+
+/** @param {string} name @param {import('./schedule.mjs').Load} load @param {number} seconds */
+const job = (name, load, seconds) => ({ name, load, seconds });
+
+const jobs = [
+  job('short', 'waiting', 2),
+  job('suite', 'busy', 4),
+  job('soak', 'waiting', 10),
+  job('timing', 'alone', 1),
+  job('other suite', 'busy', 5),
+  job('medium', 'waiting', 6),
+];
+const places = { busy: 1, waiting: 2 };
+
+test('a part that measures time runs alone, and the others fill the places of their kind', async ({
+  onTestFinished,
+}) => {
+  vi.useFakeTimers({ now: 0 });
+  onTestFinished(() => void vi.useRealTimers());
+  /** @type {Record<string, number>} */
+  const startedAt = {};
+  const ending = runSideBySide(inOrder(jobs, false), places, ({ name, seconds }) => {
+    startedAt[name] = Date.now() / 1000;
+    return new Promise((resolve) => setTimeout(resolve, seconds * 1000));
+  });
+  await Promise.all([ending, vi.runAllTimersAsync()]);
+  expect(startedAt).toEqual({ timing: 0, soak: 1, medium: 1, 'other suite': 1, suite: 6, short: 7 });
+  expect(Date.now() / 1000).toBe(11);
+  expect(expectedSeconds(inOrder(jobs, false), places)).toBe(11);
+});
+
+test('a part that measures time does not start beside another', () => {
+  expect(expectedSeconds([job('soak', 'waiting', 10), job('timing', 'alone', 1)], places)).toBe(11);
+  expect(expectedSeconds([job('a', 'alone', 1), job('b', 'alone', 2)], places)).toBe(3);
+});
+
+test('with a time limit, the most urgent parts keep their turn', () => {
+  const names = inOrder(jobs, true).map(({ name }) => name);
+  expect(names).toEqual(['timing', 'short', 'suite', 'soak', 'other suite', 'medium']);
+});
+
+test('a slow machine has fewer places, and a fast one no more than its cores', () => {
+  expect([0.5, 1, 3].map((slowness) => placesFor(2, slowness).busy)).toEqual([2, 2, 1]);
+  expect(placesFor(8, 2)).toEqual({ busy: 4, waiting: 5 });
+});
