@@ -13,10 +13,17 @@ const throughService = {
 };
 const mode = isService ? throughService : {};
 
+/** A test's page lives for seconds, too briefly for optimised code to pay. What measures time does not use this. */
+const forShortLives = '--js-flags=--no-maglev --no-turbofan --single-threaded-gc --min-semi-space-size=16';
+
 export default defineConfig({
   testDir: 'e2e',
   ...(size === 'quick' && { grep: /@quick/ }),
-  grepInvert: [/@check/, ...(size === 'verify' ? [] : [/@verify|@matrix/]), ...(isService ? [/@page-only/] : [])],
+  grepInvert: [
+    /@check/,
+    ...(size === 'verify' ? [] : [/@screens|@verify|@matrix/]),
+    ...(isService ? [/@page-only/] : []),
+  ],
   // A browser with its servers keeps most of a core busy.
   workers: availableParallelism(),
   projects: [
@@ -47,7 +54,8 @@ export default defineConfig({
       // A custom --disable-features replaces the driver's list, which would switch off storage partitioning.
       args: [
         ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
-        '--disable-features=Translate',
+        '--disable-features=Translate,SpareRendererForSitePerProcess',
+        ...(size === 'verify' ? [] : [forShortLives]),
         '--disable-background-networking',
         '--disable-component-update',
         '--disable-sync',

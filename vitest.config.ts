@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { fullySupported } from './scripts/nats-server/lines.mjs';
+import { dearUnitTests } from './scripts/test/dear-tests.mjs';
 import { size } from './scripts/test/sizes.mjs';
 
 const real = '{src,scripts}/**/*.real.test.{ts,mjs}';
@@ -8,6 +9,7 @@ const wholeConsole = 'src/**/console*.test.tsx';
 const streaming = '{src,scripts}/**/*.streaming.test.{ts,mjs}';
 /** Only for `npm run verify`. */
 const seldom = size === 'verify' ? [] : ['**/*.verify.real.test.{ts,mjs}'];
+const dear = size === 'quick' ? dearUnitTests() : [];
 const cores = availableParallelism();
 
 /** Test files clean up after themselves: isolating them would cost a second each. */
@@ -20,8 +22,8 @@ export default defineConfig({
   test: {
     environment: 'node',
     maxWorkers: cores,
-    // Models are short-lived garbage. More room for it saves a tenth of the CPU time.
-    execArgv: ['--max-semi-space-size=64'],
+    // Models are short-lived garbage, and most code runs too briefly for inlining to pay. Each saves a tenth of the CPU time.
+    execArgv: ['--max-semi-space-size=64', ...(size === 'verify' ? [] : ['--no-turbo-inlining'])],
     // A last resort: waits have their own timeouts, up to 30 s, with more specific errors.
     testTimeout: 60_000,
     hookTimeout: 120_000,
@@ -33,8 +35,8 @@ export default defineConfig({
         test: {
           name: 'unit',
           include: ['src/**/*.test.ts', 'scripts/**/*.test.mjs'],
-          exclude: [...configDefaults.exclude, real, streaming],
-          // The slowest property takes two minutes on a busy machine, and ten times that in `check:properties`.
+          exclude: [...configDefaults.exclude, real, streaming, ...dear],
+          // The slowest property takes two minutes on a busy machine, and ten times that in `npm run verify properties`.
           testTimeout: process.env['CONCLAVE_SEARCH'] ? 3_000_000 : 300_000,
           ...shared,
         },
@@ -42,11 +44,11 @@ export default defineConfig({
       // Separate, because a process that switches between DOM and Node environments reloads every module.
       {
         extends: true,
-        test: { name: 'components', include: ['src/**/*.test.tsx'], exclude: [wholeConsole], ...shared },
+        test: { name: 'components', include: ['src/**/*.test.tsx'], exclude: [wholeConsole, ...dear], ...shared },
       },
-      // Isolated, because the whole console leaves state in modules and in the document.
-      { extends: true, test: { name: 'console', include: [wholeConsole] } },
-      // `npm run check:findings`: real failures, each of which takes up to minutes to be found.
+      // Separate, because the whole console leaves its stand-ins for a browser in the document.
+      { extends: true, test: { name: 'console', include: [wholeConsole], exclude: dear, ...shared } },
+      // `npm run verify findings`: real failures, each of which takes up to minutes to be found.
       { extends: true, test: { name: 'findings', include: ['src/**/*.findings.ts'], ...alone(2, cores + 1) } },
       // `npm run verify workloads`: applications that know what became of their messages.
       { extends: true, test: { name: 'workloads', include: ['src/**/*.workloads.ts'], maxConcurrency: 50 } },
@@ -55,9 +57,9 @@ export default defineConfig({
         extends: true as const,
         test: { name: `plans-${line}`, include: ['src/**/*.plans.ts'], env: { CONCLAVE_PLAN_LINE: line } },
       })),
-      // `npm run check:repairs`: each repair guide, followed on real servers.
+      // `npm run verify repairs`: each repair guide, followed on real servers.
       { extends: true, test: { name: 'repairs', include: ['src/**/*.repairs.ts'] } },
-      // `npm run check:streaming`: these need nats-streaming-server, which takes Go to build. They print times.
+      // `npm run verify streaming`: these need nats-streaming-server, which takes Go to build. They print times.
       { extends: true, test: { name: 'streaming', include: [streaming], ...alone(3, 1), testTimeout: 120_000 } },
       // These mostly wait for elections and polls. With more workers, busy Raft groups lose their leaders.
       {
@@ -66,6 +68,7 @@ export default defineConfig({
           name: 'real',
           include: [real],
           exclude: [...configDefaults.exclude, ...seldom],
+          ...shared,
           ...alone(1, cores + 1),
         },
       },

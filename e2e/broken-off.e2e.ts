@@ -126,41 +126,45 @@ function nameAt(port: number): string {
   return server.name;
 }
 
-test('closing the page or disconnecting during an upload asks for confirmation', async ({ page }, info) => {
-  const file = info.outputPath('large.bin');
-  await writeFile(file, randomBytes(12_000_000));
-  await openDemo(page, demo);
-  await connectApp(page);
-  // Slow enough to last most of a minute, and fast enough for the connection to stay alive.
-  await upload(page, file, 5_000_000, 150_000);
-  // A newer build is deployed in the meantime, so this build's files no longer exist.
-  await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
-  await page.getByRole('button', { name: isServiceMode() ? 'Sign out' : 'Disconnect' }).click();
-  const question = page.getByRole('dialog');
-  await expect(question).toContainText('Upload of large.bin: chunks already uploaded will remain in the store.');
-  await question.getByRole('button', { name: 'Keep running' }).click();
-  await expect(page.getByTestId('upload-state')).toHaveAttribute('data-state', 'running');
-  const asked = page.waitForEvent('dialog');
-  const closed = page.waitForEvent('close');
-  await page.close({ runBeforeUnload: true });
-  const dialog = await asked;
-  expect(dialog.type()).toBe('beforeunload');
-  await dialog.accept();
-  await closed;
-  await endEngine();
+test(
+  'closing the page or disconnecting during an upload asks for confirmation',
+  { tag: '@screens' },
+  async ({ page }, info) => {
+    const file = info.outputPath('large.bin');
+    await writeFile(file, randomBytes(12_000_000));
+    await openDemo(page, demo);
+    await connectApp(page);
+    // Slow enough to last most of a minute, and fast enough for the connection to stay alive.
+    await upload(page, file, 5_000_000, 150_000);
+    // A newer build is deployed in the meantime, so this build's files no longer exist.
+    await page.route('**/assets/**', (route) => route.fulfill({ status: 404 }));
+    await page.getByRole('button', { name: isServiceMode() ? 'Sign out' : 'Disconnect' }).click();
+    const question = page.getByRole('dialog');
+    await expect(question).toContainText('Upload of large.bin: chunks already uploaded will remain in the store.');
+    await question.getByRole('button', { name: 'Keep running' }).click();
+    await expect(page.getByTestId('upload-state')).toHaveAttribute('data-state', 'running');
+    const asked = page.waitForEvent('dialog');
+    const closed = page.waitForEvent('close');
+    await page.close({ runBeforeUnload: true });
+    const dialog = await asked;
+    expect(dialog.type()).toBe('beforeunload');
+    await dialog.accept();
+    await closed;
+    await endEngine();
 
-  // Another tab reports the uploaded chunks. They cannot be removed yet, because the upload may still be running.
-  const next = await page.context().newPage();
-  await openDemo(next, demo);
-  await connectApp(next);
-  await goTo(next, 'objects/APP/files');
-  const pieces = next.getByTestId('ownerless-pieces');
-  await expect(pieces).toHaveAttribute('data-old', '0');
-  const held = await messagesOf('OBJ_files');
-  expect(held).toBeGreaterThan(20);
-  await expect(pieces).toHaveAttribute('data-young', String(Number(held) * pieceSize));
-  await askApp(world.cluster, 'STREAM.PURGE.OBJ_files');
-});
+    // Another tab reports the uploaded chunks. They cannot be removed yet, because the upload may still be running.
+    const next = await page.context().newPage();
+    await openDemo(next, demo);
+    await connectApp(next);
+    await goTo(next, 'objects/APP/files');
+    const pieces = next.getByTestId('ownerless-pieces');
+    await expect(pieces).toHaveAttribute('data-old', '0');
+    const held = await messagesOf('OBJ_files');
+    expect(held).toBeGreaterThan(20);
+    await expect(pieces).toHaveAttribute('data-young', String(Number(held) * pieceSize));
+    await askApp(world.cluster, 'STREAM.PURGE.OBJ_files');
+  },
+);
 
 test(
   'a restore interrupted by closing the page is reported at the next sign-in, deleted and repeated',

@@ -35,53 +35,57 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => world.dispose());
 
-test('keys are found, written and purged, and writes by other clients appear', async ({ page }) => {
-  await openDemo(page, world);
-  await goTo(page, 'streams/APP/KV_settings');
-  await page.getByRole('link', { name: 'Keys', exact: true }).click();
-  await addConnection(page, 'APP', world.cluster.logins.app);
-  await goTo(page, 'kv/APP/settings');
-  const state = page.getByTestId('keys-state');
-  await expect(state).toHaveAttribute('data-complete', 'true', { timeout: 15_000 });
-  await expect(state).toHaveAttribute('data-count', '300');
-  await page.keyboard.press('/');
-  await page.keyboard.type('key.123');
-  const row = page.getByTestId('key-row');
-  await expect(row).toHaveCount(1);
-  await row.click();
-  await expect(page.getByTestId('key-body')).toContainText('value 123');
-  await expectCleanAtRest(page);
+test(
+  'keys are found, written and purged, and writes by other clients appear',
+  { tag: '@screens' },
+  async ({ page }) => {
+    await openDemo(page, world);
+    await goTo(page, 'streams/APP/KV_settings');
+    await page.getByRole('link', { name: 'Keys', exact: true }).click();
+    await addConnection(page, 'APP', world.cluster.logins.app);
+    await goTo(page, 'kv/APP/settings');
+    const state = page.getByTestId('keys-state');
+    await expect(state).toHaveAttribute('data-complete', 'true', { timeout: 15_000 });
+    await expect(state).toHaveAttribute('data-count', '300');
+    await page.keyboard.press('/');
+    await page.keyboard.type('key.123');
+    const row = page.getByTestId('key-row');
+    await expect(row).toHaveCount(1);
+    await row.click();
+    await expect(page.getByTestId('key-body')).toContainText('value 123');
+    await expectCleanAtRest(page);
 
-  // Another client writes first. The input is kept.
-  await page.getByRole('button', { name: 'Write value…' }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('Value (text)').fill('from here');
-  const outside = await connectAs(world.cluster, 'app');
-  const keys = await outside.jetstream().views.kv('settings');
-  await keys.put('key.123', 'from elsewhere');
-  await expect(page.getByTestId('key-body')).toContainText('from elsewhere');
-  await dialog.getByRole('button', { name: 'Write', exact: true }).click();
-  await expect(dialog.getByRole('alert')).toContainText('The last sequence is not the expected one', {
-    timeout: 15_000,
-  });
-  await expect(dialog.getByLabel('Value (text)')).toHaveValue('from here');
-  await expectCleanAtRest(page);
-  await dialog.getByLabel('Expected revision').fill('');
-  await dialog.getByRole('button', { name: 'Write', exact: true }).click();
-  await expect(dialog).toHaveCount(0, { timeout: 15_000 });
-  await expect(page.getByTestId('key-body')).toContainText('from here');
-  await expect(page.getByTestId('key-revision')).toHaveCount(3);
-  // A follower may answer before it has applied the change.
-  await expect.poll(async () => (await keys.get('key.123'))?.string()).toBe('from here');
+    // Another client writes first. The input is kept.
+    await page.getByRole('button', { name: 'Write value…' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('Value (text)').fill('from here');
+    const outside = await connectAs(world.cluster, 'app');
+    const keys = await outside.jetstream().views.kv('settings');
+    await keys.put('key.123', 'from elsewhere');
+    await expect(page.getByTestId('key-body')).toContainText('from elsewhere');
+    await dialog.getByRole('button', { name: 'Write', exact: true }).click();
+    await expect(dialog.getByRole('alert')).toContainText('The last sequence is not the expected one', {
+      timeout: 15_000,
+    });
+    await expect(dialog.getByLabel('Value (text)')).toHaveValue('from here');
+    await expectCleanAtRest(page);
+    await dialog.getByLabel('Expected revision').fill('');
+    await dialog.getByRole('button', { name: 'Write', exact: true }).click();
+    await expect(dialog).toHaveCount(0, { timeout: 15_000 });
+    await expect(page.getByTestId('key-body')).toContainText('from here');
+    await expect(page.getByTestId('key-revision')).toHaveCount(3);
+    // A follower may answer before it has applied the change.
+    await expect.poll(async () => (await keys.get('key.123'))?.string()).toBe('from here');
 
-  await page.getByRole('button', { name: 'Purge…' }).click();
-  await dialog.getByLabel('Confirmation').fill('key.123');
-  await dialog.getByRole('button', { name: 'Purge key' }).click();
-  await expect(dialog).toHaveCount(0, { timeout: 15_000 });
-  await expect(state).toHaveAttribute('data-count', '299');
-  await expect.poll(async () => (await keys.get('key.123'))?.operation).toBe('PURGE');
-  await outside.close();
-});
+    await page.getByRole('button', { name: 'Purge…' }).click();
+    await dialog.getByLabel('Confirmation').fill('key.123');
+    await dialog.getByRole('button', { name: 'Purge key' }).click();
+    await expect(dialog).toHaveCount(0, { timeout: 15_000 });
+    await expect(state).toHaveAttribute('data-count', '299');
+    await expect.poll(async () => (await keys.get('key.123'))?.operation).toBe('PURGE');
+    await outside.close();
+  },
+);
 
 for (const [megabytes, tag] of [
   [5, '@verify'],

@@ -83,33 +83,37 @@ test.describe('checklists', () => {
     },
   );
 
-  test('a rolling restart tracks one server at a time and keeps its progress in the URL alone', async ({ page }) => {
-    test.setTimeout(180_000);
-    await openHealthy(page, world, 'servers');
-    await page.getByRole('link', { name: 'Rolling restart…' }).press('Enter');
-    await page.getByRole('checkbox', { name: 'All servers' }).press('Space');
-    await expect(page.getByText('Choose the servers to restart')).toBeVisible();
-    for (const name of ['n2', 'n4']) {
-      const box = page.getByRole('checkbox', { name: `Restart ${name}` });
-      await box.press('Space');
-      await expect(box).toBeChecked();
-    }
-    await proceedTo(page, 'safe');
-    await expect(page).toHaveURL(/since=/);
-    await expectClean(page);
-    const current = page.locator('[data-testid="restart-row"][data-state="current"]');
-    const server = (await current.getAttribute('data-server')) ?? '';
-    await expect(verdict(page)).toContainText(`Safe to stop ${server}`);
-    await world.cluster.stop(server);
-    await expect(verdict(page)).toHaveAttribute('data-state', 'down', { timeout: 30_000 });
-    await page.reload();
-    const row = page.locator(`[data-testid="restart-row"][data-server="${server}"]`);
-    await expect(row).toHaveAttribute('data-state', 'down', { timeout: 30_000 });
-    await expect(page.getByTestId('maintenance-mute')).toHaveAttribute('data-state', 'on');
-    await world.cluster.start(server);
-    await expect(row).toHaveAttribute('data-state', 'restarted', { timeout: 30_000 });
-    await expect(step(page, 'ready')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
-    await expect(current).toHaveAttribute('data-server', server === 'n2' ? 'n4' : 'n2');
-    await expect(page.locator('[data-testid="restart-row"][data-state="skipped"]')).toHaveCount(3);
-  });
+  test(
+    'a rolling restart tracks one server at a time and keeps its progress in the URL alone',
+    { tag: '@screens' },
+    async ({ page }) => {
+      test.setTimeout(180_000);
+      await openHealthy(page, world, 'servers');
+      await page.getByRole('link', { name: 'Rolling restart…' }).press('Enter');
+      await page.getByRole('checkbox', { name: 'All servers' }).press('Space');
+      await expect(page.getByText('Choose the servers to restart')).toBeVisible();
+      for (const name of ['n2', 'n4']) {
+        const box = page.getByRole('checkbox', { name: `Restart ${name}` });
+        await box.press('Space');
+        await expect(box).toBeChecked();
+      }
+      await proceedTo(page, 'safe');
+      await expect(page).toHaveURL(/since=/);
+      await expectClean(page);
+      const current = page.locator('[data-testid="restart-row"][data-state="current"]');
+      const server = (await current.getAttribute('data-server')) ?? '';
+      await expect(verdict(page)).toContainText(`Safe to stop ${server}`);
+      await world.cluster.stop(server);
+      await expect(verdict(page)).toHaveAttribute('data-state', 'down', { timeout: 30_000 });
+      await page.reload();
+      const row = page.locator(`[data-testid="restart-row"][data-server="${server}"]`);
+      await expect(row).toHaveAttribute('data-state', 'down', { timeout: 30_000 });
+      await expect(page.getByTestId('maintenance-mute')).toHaveAttribute('data-state', 'on');
+      await world.cluster.start(server);
+      await expect(row).toHaveAttribute('data-state', 'restarted', { timeout: 30_000 });
+      await expect(step(page, 'ready')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
+      await expect(current).toHaveAttribute('data-server', server === 'n2' ? 'n4' : 'n2');
+      await expect(page.locator('[data-testid="restart-row"][data-state="skipped"]')).toHaveCount(3);
+    },
+  );
 });

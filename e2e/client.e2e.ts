@@ -24,80 +24,84 @@ test.afterAll(() => world.dispose());
 
 const messages = async () => (await sampleServers(world.cluster)).streams.get('ORDERS/THREE')?.messages;
 
-test('messages are published singly and in bulk, then fetched and acknowledged manually', async ({ page }) => {
-  await logIn(page, world, system);
-  await goTo(page, 'streams/ORDERS/THREE');
-  await page.getByRole('link', { name: 'Publish…' }).click();
-  await expect(page.getByLabel('Subject', { exact: true })).toHaveValue('three');
-  await page.getByLabel('Body', { exact: true }).fill('typed before the connection');
-  // Without an account connection, the page says so and links to the sign-in.
-  await expect(page.getByTestId('publish-send')).toHaveAttribute('aria-disabled', 'true');
-  await addConnection(page, 'ORDERS', passwordOf(of.ORDERS));
-  await expect(page.getByLabel('Body', { exact: true })).toHaveValue('typed before the connection');
-  await expect(page.getByTestId('needs-connection')).toHaveCount(0);
+test(
+  'messages are published singly and in bulk, then fetched and acknowledged manually',
+  { tag: '@screens' },
+  async ({ page }) => {
+    await logIn(page, world, system);
+    await goTo(page, 'streams/ORDERS/THREE');
+    await page.getByRole('link', { name: 'Publish…' }).click();
+    await expect(page.getByLabel('Subject', { exact: true })).toHaveValue('three');
+    await page.getByLabel('Body', { exact: true }).fill('typed before the connection');
+    // Without an account connection, the page says so and links to the sign-in.
+    await expect(page.getByTestId('publish-send')).toHaveAttribute('aria-disabled', 'true');
+    await addConnection(page, 'ORDERS', passwordOf(of.ORDERS));
+    await expect(page.getByLabel('Body', { exact: true })).toHaveValue('typed before the connection');
+    await expect(page.getByTestId('needs-connection')).toHaveCount(0);
 
-  await page.getByRole('button', { name: 'Add header' }).click();
-  await page.getByLabel('Name of header 1').fill('X-Trace');
-  await page.getByLabel('Value of header 1').fill('abc');
-  await page.getByTestId('publish-send').click();
-  const answer = page.getByTestId('publish-answer');
-  await expect(answer.first()).toHaveAttribute('data-state', 'stored', { timeout: 15_000 });
-  await expect(answer.first()).toContainText('Stored in THREE as sequence 1');
-  await expectCleanAtRest(page);
-  await page.getByText('Server-side checks').click();
-  await page.getByLabel('Expected last sequence', { exact: true }).fill('7');
-  await page.getByTestId('publish-send').click();
-  await expect(answer).toHaveCount(2);
-  await expect(answer.first()).toContainText('error 10071');
-  expect(await messages()).toBe(1);
+    await page.getByRole('button', { name: 'Add header' }).click();
+    await page.getByLabel('Name of header 1').fill('X-Trace');
+    await page.getByLabel('Value of header 1').fill('abc');
+    await page.getByTestId('publish-send').click();
+    const answer = page.getByTestId('publish-answer');
+    await expect(answer.first()).toHaveAttribute('data-state', 'stored', { timeout: 15_000 });
+    await expect(answer.first()).toContainText('Stored in THREE as sequence 1');
+    await expectCleanAtRest(page);
+    await page.getByText('Server-side checks').click();
+    await page.getByLabel('Expected last sequence', { exact: true }).fill('7');
+    await page.getByTestId('publish-send').click();
+    await expect(answer).toHaveCount(2);
+    await expect(answer.first()).toContainText('error 10071');
+    expect(await messages()).toBe(1);
 
-  await page.getByRole('button', { name: 'Many messages' }).click();
-  await page.getByLabel('Body', { exact: true }).fill('publication #{{n}} @ {{time}}');
-  await page.getByLabel('Count', { exact: true }).fill('20');
-  await page.getByLabel('Interval (ms)').fill('10');
-  await page.getByTestId('publish-send').click();
-  const progress = page.getByTestId('publish-progress');
-  await expect(progress).toHaveAttribute('data-state', 'done', { timeout: 15_000 });
-  await expect(progress).toHaveAttribute('data-stored', '20');
-  expect(await messages()).toBe(21);
-  await expectCleanAtRest(page);
+    await page.getByRole('button', { name: 'Many messages' }).click();
+    await page.getByLabel('Body', { exact: true }).fill('publication #{{n}} @ {{time}}');
+    await page.getByLabel('Count', { exact: true }).fill('20');
+    await page.getByLabel('Interval (ms)').fill('10');
+    await page.getByTestId('publish-send').click();
+    const progress = page.getByTestId('publish-progress');
+    await expect(progress).toHaveAttribute('data-state', 'done', { timeout: 15_000 });
+    await expect(progress).toHaveAttribute('data-stored', '20');
+    expect(await messages()).toBe(21);
+    await expectCleanAtRest(page);
 
-  // A bulk publish keeps running after leaving the page and returning.
-  await page.getByLabel('Count', { exact: true }).fill('5000');
-  await page.getByTestId('publish-send').click();
-  await expect(progress).toHaveAttribute('data-state', 'running');
-  await goTo(page, 'streams/ORDERS/THREE');
-  await expect(page.locator('[data-testid="consumer-row"]')).toHaveCount(1);
-  await goTo(page, 'streams/ORDERS/THREE/publish');
-  await expect(progress).toHaveAttribute('data-state', 'running');
-  await page.getByTestId('publish-stop').click();
-  await expect(progress).toHaveAttribute('data-state', 'stopped');
-  const stored = Number(await progress.getAttribute('data-stored'));
-  expect(stored).toBeGreaterThan(0);
-  expect(stored).toBeLessThan(5000);
-  await expect.poll(messages).toBe(21 + stored);
+    // A bulk publish keeps running after leaving the page and returning.
+    await page.getByLabel('Count', { exact: true }).fill('5000');
+    await page.getByTestId('publish-send').click();
+    await expect(progress).toHaveAttribute('data-state', 'running');
+    await goTo(page, 'streams/ORDERS/THREE');
+    await expect(page.locator('[data-testid="consumer-row"]')).toHaveCount(1);
+    await goTo(page, 'streams/ORDERS/THREE/publish');
+    await expect(progress).toHaveAttribute('data-state', 'running');
+    await page.getByTestId('publish-stop').click();
+    await expect(progress).toHaveAttribute('data-state', 'stopped');
+    const stored = Number(await progress.getAttribute('data-stored'));
+    expect(stored).toBeGreaterThan(0);
+    expect(stored).toBeLessThan(5000);
+    await expect.poll(messages).toBe(21 + stored);
 
-  await goTo(page, 'streams/ORDERS/THREE/consumers');
-  await page.getByRole('link', { name: 'Fetch…' }).click();
-  await page.getByLabel('Batch size').fill('3');
-  await page.getByTestId('fetch').click();
-  const delivery = page.getByTestId('delivery');
-  await expect(delivery).toHaveCount(3);
-  await expect(delivery.last()).toContainText('typed before the connection');
-  await expect(delivery.last()).toContainText('X-Trace');
-  await expectCleanAtRest(page);
-  await delivery.last().getByRole('button', { name: 'Acknowledge' }).click();
-  await expect(delivery.last()).toHaveAttribute('data-state', 'acknowledge');
-  await delivery.nth(1).getByRole('button', { name: 'Nak', exact: true }).click();
-  await expect(delivery.nth(1)).toHaveAttribute('data-state', 'negative');
-  await page.getByLabel('Batch size').fill('1');
-  await page.getByTestId('fetch').click();
-  await expect(delivery).toHaveCount(4);
-  await expect(delivery.first()).toHaveAttribute('data-sequence', '2');
-  await expect(delivery.first()).toContainText('delivered 2 times');
-  await page.getByTestId('acknowledge-all').click();
-  await expect(page.locator('[data-testid="delivery"][data-state="acknowledge"]')).toHaveCount(3);
-});
+    await goTo(page, 'streams/ORDERS/THREE/consumers');
+    await page.getByRole('link', { name: 'Fetch…' }).click();
+    await page.getByLabel('Batch size').fill('3');
+    await page.getByTestId('fetch').click();
+    const delivery = page.getByTestId('delivery');
+    await expect(delivery).toHaveCount(3);
+    await expect(delivery.last()).toContainText('typed before the connection');
+    await expect(delivery.last()).toContainText('X-Trace');
+    await expectCleanAtRest(page);
+    await delivery.last().getByRole('button', { name: 'Acknowledge' }).click();
+    await expect(delivery.last()).toHaveAttribute('data-state', 'acknowledge');
+    await delivery.nth(1).getByRole('button', { name: 'Nak', exact: true }).click();
+    await expect(delivery.nth(1)).toHaveAttribute('data-state', 'negative');
+    await page.getByLabel('Batch size').fill('1');
+    await page.getByTestId('fetch').click();
+    await expect(delivery).toHaveCount(4);
+    await expect(delivery.first()).toHaveAttribute('data-sequence', '2');
+    await expect(delivery.first()).toContainText('delivered 2 times');
+    await page.getByTestId('acknowledge-all').click();
+    await expect(page.locator('[data-testid="delivery"][data-state="acknowledge"]')).toHaveCount(3);
+  },
+);
 
 test('a rollup is confirmed as a purge, and the audit log shows it', { tag: '@verify' }, async ({ page }) => {
   const name = 'LEDGER_OF_ALL_PAYMENTS_IN_THE_EUROPEAN_REGION_2026';

@@ -73,51 +73,55 @@ async function confirm(page: Page, button: string) {
   await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
 }
 
-test('a consumer is inspected, paused, resumed, reset and deleted on its page', async ({ page }) => {
-  await made('reader', { filter_subject: 'S.a', max_deliver: 7, metadata: { team: 'orders' } });
-  await delivered('reader', 3);
-  await opened(page, 'reader');
-  const readings = page.locator('dl').first();
-  await expect(readings).toContainText(/Unprocessed\s*7/);
-  await expect(readings).toContainText(/Outstanding acks\s*3/);
-  const config = page.getByTestId('consumer-config');
-  await expect(config).toHaveAttribute('data-state', 'whole');
-  await expect(config).toContainText('S.a');
-  await expect(config).toContainText(/Maximum deliveries\s*7/);
-  await expect(config).toContainText('{"team": "orders"}');
-  await expect(page.getByTestId('copy-row')).toHaveCount(3);
+test(
+  'a consumer is inspected, paused, resumed, reset and deleted on its page',
+  { tag: '@screens' },
+  async ({ page }) => {
+    await made('reader', { filter_subject: 'S.a', max_deliver: 7, metadata: { team: 'orders' } });
+    await delivered('reader', 3);
+    await opened(page, 'reader');
+    const readings = page.locator('dl').first();
+    await expect(readings).toContainText(/Unprocessed\s*7/);
+    await expect(readings).toContainText(/Outstanding acks\s*3/);
+    const config = page.getByTestId('consumer-config');
+    await expect(config).toHaveAttribute('data-state', 'whole');
+    await expect(config).toContainText('S.a');
+    await expect(config).toContainText(/Maximum deliveries\s*7/);
+    await expect(config).toContainText('{"team": "orders"}');
+    await expect(page.getByTestId('copy-row')).toHaveCount(3);
 
-  await chooseAction(page, 'Pause…');
-  await page.getByRole('dialog').getByLabel('Pause for').selectOption('8 hours');
-  await confirm(page, 'Pause reader');
-  expect(await info('reader')).toMatchObject({ paused: true });
-  await page.keyboard.press('Escape');
-  await expect(page.getByTestId('consumer-paused')).toContainText(/another (8 h|7 h 59 min)/);
-  await expectClean(page);
-  await chooseAction(page, 'Resume…');
-  await confirm(page, 'Resume reader');
-  expect((await info('reader'))['paused'] ?? false).toBe(false);
-  await page.keyboard.press('Escape');
-  await expect(page.getByTestId('consumer-paused')).toHaveCount(0);
+    await chooseAction(page, 'Pause…');
+    await page.getByRole('dialog').getByLabel('Pause for').selectOption('8 hours');
+    await confirm(page, 'Pause reader');
+    expect(await info('reader')).toMatchObject({ paused: true });
+    await page.keyboard.press('Escape');
+    await expect(page.getByTestId('consumer-paused')).toContainText(/another (8 h|7 h 59 min)/);
+    await expectClean(page);
+    await chooseAction(page, 'Resume…');
+    await confirm(page, 'Resume reader');
+    expect((await info('reader'))['paused'] ?? false).toBe(false);
+    await page.keyboard.press('Escape');
+    await expect(page.getByTestId('consumer-paused')).toHaveCount(0);
 
-  await chooseAction(page, 'Reset…');
-  await confirm(page, 'Reset reader');
-  await page.keyboard.press('Escape');
-  await expect(readings).toContainText(/Outstanding acks\s*0/);
+    await chooseAction(page, 'Reset…');
+    await confirm(page, 'Reset reader');
+    await page.keyboard.press('Escape');
+    await expect(readings).toContainText(/Outstanding acks\s*0/);
 
-  await delivered('reader', 2);
-  await chooseAction(page, 'Delete…');
-  const dialog = page.getByRole('dialog');
-  await expect(dialog).toContainText('Outstanding acks: 2.');
-  await dialog.getByLabel('Confirmation').fill('reader');
-  await confirm(page, 'Delete reader');
-  expect(await info('reader')).toMatchObject({ error: { err_code: 10014 } });
-  // The outcome stays visible although the consumer behind the dialog no longer exists.
-  await expect(page.getByTestId('consumer-gone')).toBeVisible({ timeout: 20_000 });
-  await expect(outcome(page)).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(actionsButton(page)).toHaveCount(0);
-});
+    await delivered('reader', 2);
+    await chooseAction(page, 'Delete…');
+    const dialog = page.getByRole('dialog');
+    await expect(dialog).toContainText('Outstanding acks: 2.');
+    await dialog.getByLabel('Confirmation').fill('reader');
+    await confirm(page, 'Delete reader');
+    expect(await info('reader')).toMatchObject({ error: { err_code: 10014 } });
+    // The outcome stays visible although the consumer behind the dialog no longer exists.
+    await expect(page.getByTestId('consumer-gone')).toBeVisible({ timeout: 20_000 });
+    await expect(outcome(page)).toBeVisible();
+    await page.keyboard.press('Escape');
+    await expect(actionsButton(page)).toHaveCount(0);
+  },
+);
 
 test(
   'the consumer page reports that its consumer was deleted or re-created with the same name',

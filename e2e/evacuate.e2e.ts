@@ -37,56 +37,60 @@ const create = (name: string, replicas: number, tags: readonly string[] = []) =>
     ...(tags.length > 0 ? { placement: { tags } } : {}),
   });
 
-test('an evacuation can be paused and resumed, and shows what remains and when the server is safe to stop', async ({
-  page,
-}) => {
-  test.setTimeout(240_000);
-  // Enough streams to pause before the end: two move at a time, in under a second on an idle machine.
-  for (let index = 0; index < 24; index += 1) await create(`S${String(index)}`, 3);
-  await create('WIDE', 5);
-  await create('PINNED', 1, ['az:c']);
-  await openHealthy(page, world, `servers/${server}/maintenance?mode=offline`);
-  await pressEnter(page.getByRole('button', { name: 'Evacuate…' }));
-  const dialog = page.getByRole('dialog');
-  await expect(page).toHaveURL(/open=evacuation/);
-  await expect(verdict(page)).toHaveAttribute('data-state', 'left');
-  await expect(rows(page, 'stays').filter({ hasText: 'PINNED' })).toContainText('az:c');
-  await expect(rows(page, 'stays').filter({ hasText: 'WIDE' })).toContainText('already on every other server');
-  await expect(rows(page, 'waits').first()).toContainText('ready');
-  await expectClean(page);
+test(
+  'an evacuation can be paused and resumed, and shows what remains and when the server is safe to stop',
+  { tag: '@screens' },
+  async ({ page }) => {
+    test.setTimeout(240_000);
+    // Enough streams to pause before the end: two move at a time, in under a second on an idle machine.
+    for (let index = 0; index < 24; index += 1) await create(`S${String(index)}`, 3);
+    await create('WIDE', 5);
+    await create('PINNED', 1, ['az:c']);
+    await openHealthy(page, world, `servers/${server}/maintenance?mode=offline`);
+    await pressEnter(page.getByRole('button', { name: 'Evacuate…' }));
+    const dialog = page.getByRole('dialog');
+    await expect(page).toHaveURL(/open=evacuation/);
+    await expect(verdict(page)).toHaveAttribute('data-state', 'left');
+    await expect(rows(page, 'stays').filter({ hasText: 'PINNED' })).toContainText('az:c');
+    await expect(rows(page, 'stays').filter({ hasText: 'WIDE' })).toContainText('already on every other server');
+    await expect(rows(page, 'waits').first()).toContainText('ready');
+    await expectClean(page);
 
-  await pressEnter(dialog.getByRole('button', { name: 'Start' }));
-  await expect.poll(() => state(page).getAttribute('data-moving'), { timeout: 30_000, intervals: [50] }).not.toBe('0');
-  await pressEnter(dialog.getByRole('button', { name: 'Pause' }));
-  await expect(state(page)).toHaveAttribute('data-state', 'paused');
-  await expect(state(page)).toHaveAttribute('data-moving', '0', { timeout: 60_000 });
-  await expect(rows(page, 'gone').first()).toBeVisible();
-  await expect(state(page)).not.toHaveAttribute('data-waiting', '0');
-  await expectClean(page);
+    await pressEnter(dialog.getByRole('button', { name: 'Start' }));
+    await expect
+      .poll(() => state(page).getAttribute('data-moving'), { timeout: 30_000, intervals: [50] })
+      .not.toBe('0');
+    await pressEnter(dialog.getByRole('button', { name: 'Pause' }));
+    await expect(state(page)).toHaveAttribute('data-state', 'paused');
+    await expect(state(page)).toHaveAttribute('data-moving', '0', { timeout: 60_000 });
+    await expect(rows(page, 'gone').first()).toBeVisible();
+    await expect(state(page)).not.toHaveAttribute('data-waiting', '0');
+    await expectClean(page);
 
-  await pressEnter(dialog.getByRole('button', { name: 'Resume' }));
-  await expect(state(page)).toHaveAttribute('data-state', 'ended', { timeout: 120_000 });
-  await expect(state(page)).toHaveAttribute('data-waiting', '0');
-  await expect(state(page)).toHaveAttribute('data-staying', '2');
-  await expect(verdict(page)).toHaveAttribute('data-state', 'left');
-  await expect(verdict(page)).toContainText('Not yet safe');
+    await pressEnter(dialog.getByRole('button', { name: 'Resume' }));
+    await expect(state(page)).toHaveAttribute('data-state', 'ended', { timeout: 120_000 });
+    await expect(state(page)).toHaveAttribute('data-waiting', '0');
+    await expect(state(page)).toHaveAttribute('data-staying', '2');
+    await expect(verdict(page)).toHaveAttribute('data-state', 'left');
+    await expect(verdict(page)).toContainText('Not yet safe');
 
-  // Delete the streams that cannot move, so that the server becomes safe to stop.
-  for (const name of ['WIDE', 'PINNED']) await remove(name);
-  await expect(verdict(page)).toHaveAttribute('data-state', 'safe', { timeout: 60_000 });
-  await expect(verdict(page)).toContainText(`Safe to stop ${server}`);
+    // Delete the streams that cannot move, so that the server becomes safe to stop.
+    for (const name of ['WIDE', 'PINNED']) await remove(name);
+    await expect(verdict(page)).toHaveAttribute('data-state', 'safe', { timeout: 60_000 });
+    await expect(verdict(page)).toContainText(`Safe to stop ${server}`);
 
-  const jsz = (await world.cluster.monitor(server, '/jsz')) as Jsz;
-  expect({ streams: jsz.streams, consumers: jsz.consumers }).toEqual({ streams: 0, consumers: 0 });
-  expect(jsz.meta_cluster?.leader).not.toBe(server);
-  await page.keyboard.press('Escape');
-  await expect(dialog).toHaveCount(0);
-  await expect(page).not.toHaveURL(/open=/);
+    const jsz = (await world.cluster.monitor(server, '/jsz')) as Jsz;
+    expect({ streams: jsz.streams, consumers: jsz.consumers }).toEqual({ streams: 0, consumers: 0 });
+    expect(jsz.meta_cluster?.leader).not.toBe(server);
+    await page.keyboard.press('Escape');
+    await expect(dialog).toHaveCount(0);
+    await expect(page).not.toHaveURL(/open=/);
 
-  // Each state change is listed on the activity page.
-  await goTo(page, 'activity?kind=own');
-  const lines = page.locator('[data-testid="activity"][data-kind^="evacuation"]').filter({ hasText: server });
-  await expect(lines).toHaveCount(4);
-  const kinds = await lines.evaluateAll((all) => all.map((line) => line.getAttribute('data-kind')));
-  expect(kinds.toReversed()).toEqual(['evacuationBegun', 'evacuationPaused', 'evacuationGoesOn', 'evacuationEnded']);
-});
+    // Each state change is listed on the activity page.
+    await goTo(page, 'activity?kind=own');
+    const lines = page.locator('[data-testid="activity"][data-kind^="evacuation"]').filter({ hasText: server });
+    await expect(lines).toHaveCount(4);
+    const kinds = await lines.evaluateAll((all) => all.map((line) => line.getAttribute('data-kind')));
+    expect(kinds.toReversed()).toEqual(['evacuationBegun', 'evacuationPaused', 'evacuationGoesOn', 'evacuationEnded']);
+  },
+);

@@ -30,7 +30,7 @@ async function createAgain(page: Page, confirm: string) {
   await page.keyboard.press('Escape');
 }
 
-test('what an application deletes is named, and comes back where it was', async ({ page }) => {
+test('what an application deletes is named, and comes back where it was', { tag: '@screens' }, async ({ page }) => {
   test.setTimeout(150_000);
   const deployer = await connectAs(world.cluster, 'app', undefined, 'deployer');
   const next = async () => (await deployer.jetstream().consumers.get('JOBS', 'worker')).next({ expires: 20_000 });

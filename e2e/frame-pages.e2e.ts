@@ -42,7 +42,7 @@ const clusterPages = ['meta', 'topology', 'access', 'expected', 'walls', 'rollin
 const scrollingSideways = (grids: readonly Element[]) =>
   grids.filter((grid) => grid.scrollWidth > grid.clientWidth).map(({ ariaLabel }) => ariaLabel);
 
-test("a tenant's pages finish loading, and lead to no page that it lacks", async ({ page }) => {
+test("a tenant's pages finish loading, and lead to no page that it lacks", { tag: '@screens' }, async ({ page }) => {
   await page.setViewportSize({ width: 1060, height: 800 });
   const { frame, call } = await openTenant(page, { chrome: 'full', theme: { mode: 'light', accent: '#ffd400' } });
   for (const [route, shown] of Object.entries(tenantPages)) {

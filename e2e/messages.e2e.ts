@@ -51,122 +51,132 @@ test.afterEach(async () => {
 const row = (page: Page) => page.getByTestId('message-row');
 const inGrid = (page: Page) => page.getByRole('grid', { name: 'Messages' });
 
-test('messages are listed, located, filtered and read; deleted ranges and new messages appear', async ({ page }) => {
-  for (const seq of [1190, 1191, 1192]) await remove(seq);
-  await openDemo(page, world);
-  await goTo(page, 'access?account=APP');
-  const { user, password } = world.cluster.logins.app;
-  await addConnection(page, 'APP', { user, password });
-  await goTo(page, 'streams/APP/LOG');
-  await page.getByRole('navigation', { name: 'Stream' }).getByRole('link', { name: 'Messages' }).click();
+test(
+  'messages are listed, located, filtered and read; deleted ranges and new messages appear',
+  { tag: '@screens' },
+  async ({ page }) => {
+    for (const seq of [1190, 1191, 1192]) await remove(seq);
+    await openDemo(page, world);
+    await goTo(page, 'access?account=APP');
+    const { user, password } = world.cluster.logins.app;
+    await addConnection(page, 'APP', { user, password });
+    await goTo(page, 'streams/APP/LOG');
+    await page.getByRole('navigation', { name: 'Stream' }).getByRole('link', { name: 'Messages' }).click();
 
-  // Newest first, with a row for the deleted range.
-  await expect(row(page).first()).toContainText('1,200');
-  await expect(page.getByTestId('deleted-row')).toContainText('1,190–1,192');
-  await expect(page.getByTestId('range')).toContainText('3 deleted in this range');
+    // Newest first, with a row for the deleted range.
+    await expect(row(page).first()).toContainText('1,200');
+    await expect(page.getByTestId('deleted-row')).toContainText('1,190–1,192');
+    await expect(page.getByTestId('range')).toContainText('3 deleted in this range');
 
-  // Open a message, then the next one by keyboard.
-  await row(page).first().click();
-  const reader = page.getByTestId('reader');
-  await expect(reader).toContainText('"message 1200"');
-  await page.getByRole('heading', { level: 1 }).focus();
-  await page.keyboard.press('j');
-  await expect(reader).toContainText('"message 1199"');
-  await expect(page).toHaveURL(/message=1199/);
-  await page.getByRole('button', { name: 'Hex' }).click();
-  await expect(reader).toContainText('{"seq":1199,"tex');
-  await expectClean(page);
-  await page.keyboard.press('Escape');
-  await expect(reader).toHaveCount(0);
-
-  // Go to a sequence in ascending order, then filter by subject.
-  await page.getByLabel('Go to', { exact: true }).fill('40');
-  await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Oldest first' }).click();
-  await expect(row(page).first()).toContainText('40');
-  await page.keyboard.type('/log.eu.7');
-  await page.keyboard.press('Enter');
-  await expect(row(page).first()).toContainText('log.eu.7');
-  await expect(page.getByTestId('listed')).toHaveText('10 messages');
-
-  // In live mode, new messages appear at the top.
-  await page.getByLabel('Subject (* and > allowed)').fill('');
-  await page.keyboard.press('Enter');
-  await page.getByRole('button', { name: 'Live' }).click();
-  await expect(row(page).first()).toContainText('1,200');
-  await publish('log.new', gzipSync('{"packed":"yes"}'));
-  await expect(row(page).first()).toContainText('log.new');
-  await row(page).first().click();
-  await expect(reader).toContainText('Decompressed with gzip');
-  await expect(reader).toContainText('"packed"');
-
-  // A message deleted from the page disappears from the list.
-  await page.getByRole('button', { name: 'Newest first' }).click();
-  await page.getByRole('button', { name: 'Delete message…' }).click();
-  const dialog = page.getByRole('dialog');
-  await dialog.getByLabel('Confirmation').fill('1201');
-  await dialog.getByRole('button', { name: /^Delete message/ }).click();
-  await expect(dialog.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
-  await dialog.getByRole('button', { name: 'Close' }).last().click();
-  await expect(reader).toContainText('No message at sequence 1,201');
-  await expect(row(page).first()).toContainText('1,200');
-
-  await test.step('a range is searched, and its matches are saved', async () => {
-    await publish('log.note', '\ufeffGrüße\r\nMessage 119\r\n');
-    await page.getByRole('button', { name: 'Search or save' }).click();
-    await page.getByLabel('From (default: oldest)').fill('1001');
-    await expect(page.getByTestId('range-cost')).toContainText(/up to 202 messages.*1,001 to 1,202/);
-    await page.getByLabel('Text in bodies and headers').fill('MESSAGE 119');
-    await page.keyboard.press('Enter');
-    await expect(page.getByTestId('search-status')).toContainText(/^8 matches.*Read 198 messages.*4 sequences held no/);
-    await expect(row(page).first().locator('mark')).toHaveText('message 119');
-    expect(page.url()).not.toContain('MESSAGE');
+    // Open a message, then the next one by keyboard.
+    await row(page).first().click();
+    const reader = page.getByTestId('reader');
+    await expect(reader).toContainText('"message 1200"');
+    await page.getByRole('heading', { level: 1 }).focus();
+    await page.keyboard.press('j');
+    await expect(reader).toContainText('"message 1199"');
+    await expect(page).toHaveURL(/message=1199/);
+    await page.getByRole('button', { name: 'Hex' }).click();
+    await expect(reader).toContainText('{"seq":1199,"tex');
     await expectClean(page);
-    const download = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Save matches as JSON lines' }).click();
-    const lines = (await readFile(await (await download).path(), 'utf8')).trimEnd().split('\n');
-    expect(lines.slice(-2).map((line): unknown => JSON.parse(line))).toMatchObject([
-      { seq: '1202', subject: 'log.note', body: '\ufeffGrüße\r\nMessage 119\r\n' },
-      { summary: { complete: true, messages: 8 } },
-    ]);
-  });
-
-  await test.step('a match is published again, unchanged and then edited', async () => {
-    await row(page).last().click();
-    await page.getByRole('link', { name: 'Edit and publish again…' }).click();
-    const answer = page.getByTestId('publish-answer').first();
-    await page.getByTestId('publish-send').click();
-    await expect(answer).toContainText(/sequence 1,203.*stored as they were sent/);
-    await page.getByLabel('Body', { exact: true }).fill('edited\n');
-    await page.getByTestId('publish-send').click();
-    await expect(answer).toContainText('sequence 1,204');
-    expect([await stored(1203), await stored(1204)]).toEqual([await stored(1202), Buffer.from('edited\r\n')]);
-    await expectClean(page);
-    await answer.getByRole('link', { name: 'View message 1,204' }).click();
-    await expect(reader).toContainText('edited');
     await page.keyboard.press('Escape');
-    await page.setViewportSize({ width: 390, height: 800 });
-    await expect(row(page).first().getByText('edited')).toBeVisible();
-  });
-});
+    await expect(reader).toHaveCount(0);
 
-test('subjects are counted by token, can be searched and link to their messages', async ({ page }) => {
-  await openDemo(page, world);
-  await goTo(page, 'streams/APP/LOG/subjects');
-  const subject = page.getByTestId('subject-row');
-  await expect(subject).toHaveCount(1);
-  await expect(subject).toHaveAttribute('data-messages', String(count));
-  await subject.first().click();
-  await expect(subject).toHaveCount(3);
-  await page.getByRole('row', { name: /eu/ }).click();
-  await expect(page.getByTestId('subjects-status')).toContainText('40 subjects');
-  await expectClean(page);
-  await page.getByRole('searchbox', { name: 'Find subjects' }).fill('eu.39');
-  await expect(subject).toHaveCount(1);
-  await subject.first().click();
-  await expect(page).toHaveURL(/messages\?subject=log\.eu\.39/);
-  await expect(row(page).first()).toContainText('log.eu.39');
-});
+    // Go to a sequence in ascending order, then filter by subject.
+    await page.getByLabel('Go to', { exact: true }).fill('40');
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Oldest first' }).click();
+    await expect(row(page).first()).toContainText('40');
+    await page.keyboard.type('/log.eu.7');
+    await page.keyboard.press('Enter');
+    await expect(row(page).first()).toContainText('log.eu.7');
+    await expect(page.getByTestId('listed')).toHaveText('10 messages');
+
+    // In live mode, new messages appear at the top.
+    await page.getByLabel('Subject (* and > allowed)').fill('');
+    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'Live' }).click();
+    await expect(row(page).first()).toContainText('1,200');
+    await publish('log.new', gzipSync('{"packed":"yes"}'));
+    await expect(row(page).first()).toContainText('log.new');
+    await row(page).first().click();
+    await expect(reader).toContainText('Decompressed with gzip');
+    await expect(reader).toContainText('"packed"');
+
+    // A message deleted from the page disappears from the list.
+    await page.getByRole('button', { name: 'Newest first' }).click();
+    await page.getByRole('button', { name: 'Delete message…' }).click();
+    const dialog = page.getByRole('dialog');
+    await dialog.getByLabel('Confirmation').fill('1201');
+    await dialog.getByRole('button', { name: /^Delete message/ }).click();
+    await expect(dialog.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', { timeout: 20_000 });
+    await dialog.getByRole('button', { name: 'Close' }).last().click();
+    await expect(reader).toContainText('No message at sequence 1,201');
+    await expect(row(page).first()).toContainText('1,200');
+
+    await test.step('a range is searched, and its matches are saved', async () => {
+      await publish('log.note', '\ufeffGrüße\r\nMessage 119\r\n');
+      await page.getByRole('button', { name: 'Search or save' }).click();
+      await page.getByLabel('From (default: oldest)').fill('1001');
+      await expect(page.getByTestId('range-cost')).toContainText(/up to 202 messages.*1,001 to 1,202/);
+      await page.getByLabel('Text in bodies and headers').fill('MESSAGE 119');
+      await page.keyboard.press('Enter');
+      await expect(page.getByTestId('search-status')).toContainText(
+        /^8 matches.*Read 198 messages.*4 sequences held no/,
+      );
+      await expect(row(page).first().locator('mark')).toHaveText('message 119');
+      expect(page.url()).not.toContain('MESSAGE');
+      await expectClean(page);
+      const download = page.waitForEvent('download');
+      await page.getByRole('button', { name: 'Save matches as JSON lines' }).click();
+      const lines = (await readFile(await (await download).path(), 'utf8')).trimEnd().split('\n');
+      expect(lines.slice(-2).map((line): unknown => JSON.parse(line))).toMatchObject([
+        { seq: '1202', subject: 'log.note', body: '\ufeffGrüße\r\nMessage 119\r\n' },
+        { summary: { complete: true, messages: 8 } },
+      ]);
+    });
+
+    await test.step('a match is published again, unchanged and then edited', async () => {
+      await row(page).last().click();
+      await page.getByRole('link', { name: 'Edit and publish again…' }).click();
+      const answer = page.getByTestId('publish-answer').first();
+      await page.getByTestId('publish-send').click();
+      await expect(answer).toContainText(/sequence 1,203.*stored as they were sent/);
+      await page.getByLabel('Body', { exact: true }).fill('edited\n');
+      await page.getByTestId('publish-send').click();
+      await expect(answer).toContainText('sequence 1,204');
+      expect([await stored(1203), await stored(1204)]).toEqual([await stored(1202), Buffer.from('edited\r\n')]);
+      await expectClean(page);
+      await answer.getByRole('link', { name: 'View message 1,204' }).click();
+      await expect(reader).toContainText('edited');
+      await page.keyboard.press('Escape');
+      await page.setViewportSize({ width: 390, height: 800 });
+      await expect(row(page).first().getByText('edited')).toBeVisible();
+    });
+  },
+);
+
+test(
+  'subjects are counted by token, can be searched and link to their messages',
+  { tag: '@screens' },
+  async ({ page }) => {
+    await openDemo(page, world);
+    await goTo(page, 'streams/APP/LOG/subjects');
+    const subject = page.getByTestId('subject-row');
+    await expect(subject).toHaveCount(1);
+    await expect(subject).toHaveAttribute('data-messages', String(count));
+    await subject.first().click();
+    await expect(subject).toHaveCount(3);
+    await page.getByRole('row', { name: /eu/ }).click();
+    await expect(page.getByTestId('subjects-status')).toContainText('40 subjects');
+    await expectClean(page);
+    await page.getByRole('searchbox', { name: 'Find subjects' }).fill('eu.39');
+    await expect(subject).toHaveCount(1);
+    await subject.first().click();
+    await expect(page).toHaveURL(/messages\?subject=log\.eu\.39/);
+    await expect(row(page).first()).toContainText('log.eu.39');
+  },
+);
 
 test('a missing stream and an inaccessible account each show their own error', { tag: '@verify' }, async ({ page }) => {
   await openDemo(page, world);

@@ -1,4 +1,4 @@
 import { embedCases } from './embed/cases';
 
-// `npm run check:embed` runs these with every kind of host.
+// `npm run verify embed` runs these with every kind of host.
 embedCases(['sandboxed']);

@@ -1,5 +1,8 @@
 import { markupCases } from './markup/cases';
+import { test } from './support/test';
 
-// `npm run check:markup` takes all texts, and also waits for the findings of `clusters`.
+// `npm run verify markup` takes texts of every kind, and also waits for the findings of `clusters`.
 const mixed = '"><img/src=hurt>$t(ui:close){{name}}$&';
-markupCases({ reported: [mixed], stored: [mixed, '__proto__'], listed: [mixed], connect: [mixed], clusters: [] });
+test.describe('markup', { tag: '@screens' }, () => {
+  markupCases({ reported: [mixed], stored: [mixed, '__proto__'], listed: [mixed], connect: [mixed], clusters: [] });
+});

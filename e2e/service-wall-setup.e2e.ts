@@ -33,46 +33,50 @@ const expectLive = (kiosk: Page) => expect(kiosk.getByTestId('wall')).toHaveAttr
 const shownAddress = (page: Page) => page.getByRole('group', { name: 'The wall’s address' }).innerText();
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 
-test('a wall is created, opened in one browser, changed and revoked', async ({ page, browser }) => {
-  await openWalls(page);
-  await page.getByLabel('Name', { exact: true }).fill('<i>Lobby</i>');
-  await page.getByLabel('Theme', { exact: true }).selectOption('light');
-  await expectCleanInBothThemes(page);
-  await press(page, 'Create wall');
-  const address = await shownAddress(page);
-  expect(address).toMatch(/\/clusters\/[^/]+\/wall\.html\?wall=\w+&theme=light#code=[\w-]{32}$/);
-  await expect(page.getByRole('dialog')).toContainText('This address works only on this machine');
-  await press(page, 'Done');
-  await expect(page.getByTestId('wall-row')).toContainText('<i>Lobby</i>');
-  const contact = page.getByTestId('wall-contact');
-  await expect(contact).toHaveAttribute('data-state', 'unused');
+test(
+  'a wall is created, opened in one browser, changed and revoked',
+  { tag: '@screens' },
+  async ({ page, browser }) => {
+    await openWalls(page);
+    await page.getByLabel('Name', { exact: true }).fill('<i>Lobby</i>');
+    await page.getByLabel('Theme', { exact: true }).selectOption('light');
+    await expectCleanInBothThemes(page);
+    await press(page, 'Create wall');
+    const address = await shownAddress(page);
+    expect(address).toMatch(/\/clusters\/[^/]+\/wall\.html\?wall=\w+&theme=light#code=[\w-]{32}$/);
+    await expect(page.getByRole('dialog')).toContainText('This address works only on this machine');
+    await press(page, 'Done');
+    await expect(page.getByTestId('wall-row')).toContainText('<i>Lobby</i>');
+    const contact = page.getByTestId('wall-contact');
+    await expect(contact).toHaveAttribute('data-state', 'unused');
 
-  const kiosk = await newKiosk(browser, address);
-  await expectLive(kiosk);
-  await expect(contact).toHaveAttribute('data-state', 'connected');
-  await expect((await newKiosk(browser, address)).getByText('This address is used or expired')).toBeVisible();
-  await expect((await newKiosk(browser, address.replace(/#.*/, ''))).getByText('is not signed in')).toBeVisible();
-  await kiosk.goto('about:blank');
-  await expect(contact).toHaveAttribute('data-state', 'disconnected');
-  await kiosk.goto(address);
-  await expectLive(kiosk);
+    const kiosk = await newKiosk(browser, address);
+    await expectLive(kiosk);
+    await expect(contact).toHaveAttribute('data-state', 'connected');
+    await expect((await newKiosk(browser, address)).getByText('This address is used or expired')).toBeVisible();
+    await expect((await newKiosk(browser, address.replace(/#.*/, ''))).getByText('is not signed in')).toBeVisible();
+    await kiosk.goto('about:blank');
+    await expect(contact).toHaveAttribute('data-state', 'disconnected');
+    await kiosk.goto(address);
+    await expectLive(kiosk);
 
-  await press(page, 'Settings');
-  await expect(page.getByLabel('Theme', { exact: true })).toHaveValue('light');
-  await page.getByLabel('Theme', { exact: true }).selectOption('dark');
-  await press(page, 'Save settings');
-  const changed = await shownAddress(page);
-  expect(changed).toBe(address.replace(/&.*/, ''));
-  await press(page, 'Done');
-  await kiosk.goto(changed);
-  await expectLive(kiosk);
+    await press(page, 'Settings');
+    await expect(page.getByLabel('Theme', { exact: true })).toHaveValue('light');
+    await page.getByLabel('Theme', { exact: true }).selectOption('dark');
+    await press(page, 'Save settings');
+    const changed = await shownAddress(page);
+    expect(changed).toBe(address.replace(/&.*/, ''));
+    await press(page, 'Done');
+    await kiosk.goto(changed);
+    await expectLive(kiosk);
 
-  await press(page, 'Revoke…');
-  await press(page, 'Revoke wall');
-  await expect(kiosk.getByText('This wall was revoked')).toBeVisible();
-  await expect(kiosk.getByTestId('wall')).toHaveCount(0);
-  await expect(page.getByText('No walls yet.')).toBeVisible();
-});
+    await press(page, 'Revoke…');
+    await press(page, 'Revoke wall');
+    await expect(kiosk.getByText('This wall was revoked')).toBeVisible();
+    await expect(kiosk.getByTestId('wall')).toHaveCount(0);
+    await expect(page.getByText('No walls yet.')).toBeVisible();
+  },
+);
 
 test(
   'a token file waits for the service, and opens in browsers without cookies',

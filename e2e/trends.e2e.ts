@@ -46,34 +46,40 @@ async function expectAbout(value: ReturnType<typeof layer>, rate: number) {
   await expect.poll(error, settled).toBeLessThan(0.1);
 }
 
-test('a known rate and the backlog that it leaves show in the charts and lists', async ({ page }) => {
-  // ORDERS_MIRROR stores every message again.
-  await expectAbout(layer(page, 'rate', 'ORDERS'), 2 * perSecond);
-  await expect(page.getByTestId('recording-since').filter({ visible: true })).toContainText(
-    /^Recording since \d\d:\d\d:\d\d/,
-  );
-  const axis = page.getByRole('slider', { name: 'Time' });
-  await axis.press('End');
-  await expect(page.getByTestId('chart-reading')).toHaveCount(4);
-  await expect(axis).toHaveAttribute('aria-valuetext', /Messages\/s: \d.*under-replicated 0, unavailable 0/);
-  await axis.press('Home');
-  await expect(axis).toHaveAttribute('aria-valuetext', /Messages\/s: —/);
+test(
+  'a known rate and the backlog that it leaves show in the charts and lists',
+  { tag: '@screens' },
+  async ({ page }) => {
+    // ORDERS_MIRROR stores every message again.
+    await expectAbout(layer(page, 'rate', 'ORDERS'), 2 * perSecond);
+    await expect(page.getByTestId('recording-since').filter({ visible: true })).toContainText(
+      /^Recording since \d\d:\d\d:\d\d/,
+    );
+    const axis = page.getByRole('slider', { name: 'Time' });
+    await axis.press('End');
+    await expect(page.getByTestId('chart-reading')).toHaveCount(4);
+    await expect(axis).toHaveAttribute('aria-valuetext', /Messages\/s: \d.*under-replicated 0, unavailable 0/);
+    await axis.press('Home');
+    await expect(axis).toHaveAttribute('aria-valuetext', /Messages\/s: —/);
 
-  await page.locator('[data-tile="rate"]').click();
-  await expectAbout(streamRow(page, 'ORDERS', 'ORDERS').getByTestId('rate'), perSecond);
-  await expect(page.getByTestId('stream-row').first()).toHaveAttribute('data-stream', /^ORDERS(_MIRROR)?$/);
-  await expect(streamRow(page, 'APP', 'EMPTY').getByTestId('rate')).toHaveAttribute('data-value', '0');
+    await page.locator('[data-tile="rate"]').click();
+    await expectAbout(streamRow(page, 'ORDERS', 'ORDERS').getByTestId('rate'), perSecond);
+    await expect(page.getByTestId('stream-row').first()).toHaveAttribute('data-stream', /^ORDERS(_MIRROR)?$/);
+    await expect(streamRow(page, 'APP', 'EMPTY').getByTestId('rate')).toHaveAttribute('data-value', '0');
 
-  await page.getByRole('link', { name: /^Consumers/ }).click();
-  await expect(page.getByTestId('consumer-row').first()).toHaveAttribute('data-stream', 'ORDERS');
-  await expect(consumerRow(page, 'audit')).toHaveAttribute('data-drain', 'growing', settled);
-  await expect(consumerRow(page, 'print')).toHaveAttribute('data-drain', /empty|idle/);
-  await waitFor(async () => (await readBatch(orders, 'ORDERS', 'billing', 10)).last > 0, { what: 'billing delivers' });
-  await expect(consumerRow(page, 'billing')).toContainText(/\d+\ss ago/, settled);
-  await consumerRow(page, 'audit').click();
-  await expect(layer(page, 'rate', 'delivered')).toHaveAttribute('data-value', '0');
-  await expect(layer(page, 'unprocessed', 'messages')).toHaveAttribute('data-value', /^[1-9]/);
-});
+    await page.getByRole('link', { name: /^Consumers/ }).click();
+    await expect(page.getByTestId('consumer-row').first()).toHaveAttribute('data-stream', 'ORDERS');
+    await expect(consumerRow(page, 'audit')).toHaveAttribute('data-drain', 'growing', settled);
+    await expect(consumerRow(page, 'print')).toHaveAttribute('data-drain', /empty|idle/);
+    await waitFor(async () => (await readBatch(orders, 'ORDERS', 'billing', 10)).last > 0, {
+      what: 'billing delivers',
+    });
+    await expect(consumerRow(page, 'billing')).toContainText(/\d+\ss ago/, settled);
+    await consumerRow(page, 'audit').click();
+    await expect(layer(page, 'rate', 'delivered')).toHaveAttribute('data-value', '0');
+    await expect(layer(page, 'unprocessed', 'messages')).toHaveAttribute('data-value', /^[1-9]/);
+  },
+);
 
 test('a stalled consumer stands out in the list and replaces the tiles', { tag: '@verify' }, async ({ page }) => {
   const metadata = { 'io.nats.monitor.stalled-after': '5s' };

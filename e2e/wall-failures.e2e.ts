@@ -4,7 +4,7 @@ import { test } from './support/test';
 import { healthy, notLive, notResponding, watchWall } from './support/wall-watch';
 import { startWorld } from './support/world';
 
-// The short form of `npm run check:wall`.
+// The short form of `npm run verify wall`.
 test(
   'a wall shows a killed server, and a killed service',
   pageOnly('it starts a service', '@quick'),

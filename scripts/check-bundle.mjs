@@ -13,6 +13,8 @@ const dist = productionBuild.directory;
 /** In kB (1000 bytes), gzipped. Each was set to leave 15 % of room. */
 const budgets = { firstPage: 244, engine: 426, sdk: 4.2 };
 
+/** @type {Map<string, string>} */
+const texts = new Map();
 const problems = [];
 if (!existsSync(`${dist}/.vite/manifest.json`)) {
   console.error('dist/ has no build: run `npm run build` first');
@@ -113,8 +115,8 @@ function isCommands(file) {
 function workerClosure(entry, beyond = () => false) {
   const seen = new Set([entry]);
   for (const file of seen) {
-    for (const name of assets)
-      if (name.endsWith('.js') && !beyond(name) && read(file).includes(`./${name}`)) seen.add(`assets/${name}`);
+    for (const [, name = ''] of read(file).matchAll(/\.\/([\w.-]+\.js)/g))
+      if (assets.includes(name) && !beyond(name)) seen.add(`assets/${name}`);
   }
   return [...seen];
 }
@@ -150,5 +152,7 @@ function readOnly(name, files) {
 
 /** @param {string} file relative to dist */
 function read(file) {
-  return readFileSync(`${dist}/${file}`, 'utf8');
+  const text = texts.get(file) ?? readFileSync(`${dist}/${file}`, 'utf8');
+  texts.set(file, text);
+  return text;
 }

@@ -1,18 +1,19 @@
 // @ts-check
 /**
- * `npm test`: sets everything up, runs the static checks, the unit tests and the main journeys, and ends with
- * `N passed, N failed`. With CI=true or --full, also the tests on real servers and every screen in a browser. With
- * --changed or --changed=COMMIT, only what the changes since the last commit, or since that one, can affect.
+ * `npm test`: sets everything up, runs the static checks, the cheap unit tests and the main journeys, and ends with
+ * `N passed, N failed`. With CI=true or --full, also the other unit tests, the tests on real servers and every screen in a
+ * browser. With --changed or --changed=COMMIT, only what the changes since the last commit, or since that one, can affect.
  */
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
-import { root } from './setup/run.mjs';
+import { describeBudget } from './test/budget.mjs';
 import { changedFiles, selectFor } from './test/changed.mjs';
-import { printCosts } from './test/costs.mjs';
-import { allPreparations, preparationsFor } from './test/preparations.mjs';
-import { playwright, vitest } from './test/runners.mjs';
+import { printCosts, startCpuMeter } from './test/costs.mjs';
+import { slowness } from './test/machine-speed.mjs';
+import { checksFor, checksOfSize, installations } from './test/preparations.mjs';
+import { playwright, resultsOfThisRun, vitest } from './test/runners.mjs';
 import { sizeVariable } from './test/sizes.mjs';
 import { Tally } from './test/tally.mjs';
 
@@ -20,18 +21,16 @@ requireNode();
 
 const full = process.env['CI'] === 'true' || process.argv.includes('--full');
 const selection = await readSelection(process.argv.find((word) => /^--changed(=|$)/.test(word)));
-/** @type {Record<string, string>} environment variables for the tests */
-const env = { [sizeVariable]: full ? 'full' : 'quick' };
+const size = full || selection !== null ? 'full' : 'quick';
+/** @type {Record<string, string>} environment variables for the tests. `GOGC` saves the servers a sixth of their CPU time. */
+const env = { [sizeVariable]: size, GOGC: '400' };
 const tally = new Tally();
 
-rmSync(`${root}/test-results`, { recursive: true, force: true });
+rmSync(resultsOfThisRun, { recursive: true, force: true });
 await tally.step('packages', () => ensureDependencies().then(() => undefined));
-// One step for each core at a time: the workers share one iterator.
-const waiting = Object.entries(selection ? preparationsFor(env, selection) : allPreparations(env, full)).values();
-const work = async () => {
-  for (const [name, step] of waiting) await tally.step(name, step);
-};
-await Promise.all(Array.from({ length: availableParallelism() }, work));
+await sideBySide(installations(env, size === 'full', selection));
+const budget = selection === null && { slowness: slowness(), spent: startCpuMeter() };
+await sideBySide(selection ? checksFor(selection) : checksOfSize(full));
 
 // One after the other: servers that are short of CPU hold elections that no test has asked for.
 await tally.suite('unit tests', () => vitest(['unit', 'components', 'console'], env, selection?.related));
@@ -42,8 +41,19 @@ else if (selection.browserTests.length > 0)
   await tally.suite('browser tests', () => playwright({ ...env, [sizeVariable]: 'verify' }, selection.browserTests));
 
 printCosts(tally.files);
+if (budget) console.log(describeBudget(size, budget.spent(), budget.slowness));
 console.log(`${tally.passed} passed, ${tally.failed} failed`);
 process.exitCode = tally.failed === 0 ? 0 : 1;
+
+/** One step for each core at a time. @param {import('./test/preparations.mjs').Steps} steps */
+async function sideBySide(steps) {
+  // The workers share one iterator.
+  const waiting = Object.entries(steps).values();
+  const work = async () => {
+    for (const [name, step] of waiting) await tally.step(name, step);
+  };
+  await Promise.all(Array.from({ length: availableParallelism() }, work));
+}
 
 /** @param {string | undefined} option @returns {Promise<import('./test/changed.mjs').Selection | null>} `null`: everything */
 async function readSelection(option) {

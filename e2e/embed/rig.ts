@@ -11,7 +11,7 @@ import { startWorld, type World } from '../support/world';
 /** All tests of a file share one service, which is stopped after the last. */
 export const test = base.extend({ services: ({}, use) => use(undefined) });
 
-/** Only for `npm run check:embed`: `npm test` has room for one test of each kind. */
+/** Only for `npm run verify embed`: `npm test` has room for one test of each kind. */
 export const slow = { tag: '@check' };
 
 /** Three servers, with the stream NEW in the account ORDERS and SECRET in APP; a service for them; and a host. */

@@ -92,7 +92,7 @@ async function openWithSilentServer(page: Page, start: Start) {
 
 for (const [what, groups] of Object.entries({ 'the pages': screens, 'the wizards': wizards })) {
   const paths = Object.values<Screens[string]>(groups).flat();
-  test(`axe finds no violations on ${what}, in the light theme`, async ({ page, start }) => {
+  test(`axe finds no violations on ${what}, in the light theme`, { tag: '@screens' }, async ({ page, start }) => {
     await open(page, start);
     await visit(page, paths, (path) => expectCleanIn('light', page, path));
   });

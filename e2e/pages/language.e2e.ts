@@ -34,7 +34,7 @@ async function untranslated(page: Page): Promise<string[]> {
 test.describe('in a Chinese browser', () => {
   test.use({ locale: 'zh-CN' });
 
-  test('every main page is Chinese and fits a phone', async ({ page, start }) => {
+  test('every main page is Chinese and fits a phone', { tag: '@screens' }, async ({ page, start }) => {
     await page.goto(await demoAddress(await start(demoCluster())));
     await expect(page.getByRole('combobox', { name: '语言' })).toHaveValue('zh-CN');
     await expect(page.locator('html')).toHaveAttribute('lang', 'zh-CN');

@@ -70,7 +70,7 @@ async function expectRowsApart(page: Page, what: string) {
 }
 
 for (const [names, make, tag] of [
-  ['long names', fiveServers, []],
+  ['long names', fiveServers, ['@screens']],
   ['keys and Chinese names', otherNames, ['@verify']],
 ] as const) {
   test(

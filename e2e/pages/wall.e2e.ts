@@ -32,20 +32,24 @@ async function expectReadable(page: Page, what: string) {
   }
 }
 
-test('every page is readable on every screen, and the pages take turns', async ({ page, start }) => {
-  const wall = page.getByTestId('wall');
-  await openWall(page, await start(demoCluster()), 'pages=verdict');
-  await expect(page.getByTestId('wall-sentence')).toHaveText('Healthy', settled);
-  const show = (query: string) => page.goto(new URL(`wall.html?${query}`, page.url()).href);
-  for (const name of wallPages) {
-    await show(`pages=${name}`);
-    await expect(wall).toHaveAttribute('data-page', name, settled);
-    await expect(page.getByTestId('wall-sentence')).not.toBeEmpty(settled);
-    await expectReadable(page, name);
-  }
-  await show('pages=lag,events&rotate=5s');
-  for (const name of ['events', 'lag']) await expect(wall).toHaveAttribute('data-page', name, settled);
-});
+test(
+  'every page is readable on every screen, and the pages take turns',
+  { tag: '@screens' },
+  async ({ page, start }) => {
+    const wall = page.getByTestId('wall');
+    await openWall(page, await start(demoCluster()), 'pages=verdict');
+    await expect(page.getByTestId('wall-sentence')).toHaveText('Healthy', settled);
+    const show = (query: string) => page.goto(new URL(`wall.html?${query}`, page.url()).href);
+    for (const name of wallPages) {
+      await show(`pages=${name}`);
+      await expect(wall).toHaveAttribute('data-page', name, settled);
+      await expect(page.getByTestId('wall-sentence')).not.toBeEmpty(settled);
+      await expectReadable(page, name);
+    }
+    await show('pages=lag,events&rotate=5s');
+    for (const name of ['events', 'lag']) await expect(wall).toHaveAttribute('data-page', name, settled);
+  },
+);
 
 test(
   'a long list turns by itself, and an incident takes the screen until it is over',

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { changedFiles, selectFor } from './changed.mjs';
-import { preparationsFor } from './preparations.mjs';
+import { checksFor, installations } from './preparations.mjs';
 
 /** @param {...string} files */
 function stepsFor(...files) {
   const selection = selectFor(files);
-  return selection && Object.keys(preparationsFor({}, selection));
+  return selection && Object.keys({ ...installations({}, true, selection), ...checksFor(selection) });
 }
 
 test('a change to a page needs the static checks and its unit tests, but no build, server or browser', () => {

@@ -8,7 +8,14 @@ const printed = 15;
 
 /** Of the whole machine: the time of a browser's helper processes never reaches their ancestors. */
 const busyMs = () => cpus().reduce((sum, { times }) => sum + times.user + times.nice + times.sys + times.irq, 0);
-const busyAtStart = busyMs();
+
+/** @returns {() => number} the CPU minutes since then */
+export function startCpuMeter() {
+  const atStart = busyMs();
+  return () => (busyMs() - atStart) / 60_000;
+}
+
+const cpuMinutes = startCpuMeter();
 
 /**
  * Prints where a run spent its time, slowest files first, and saves the full table in `.cache/reports/costs.tsv`.
@@ -30,7 +37,7 @@ export function printCosts(files) {
   for (const [wall = '', cpu = '', tests = '', file = ''] of [head, ...rows.slice(0, printed)])
     console.log(`${wall.padStart(8)} ${cpu.padStart(8)} ${tests.padStart(6)}  ${file}`);
   console.log(
-    `${(process.uptime() / 60).toFixed(1)} minutes, ${((busyMs() - busyAtStart) / 60_000).toFixed(1)} CPU minutes on this machine; ` +
+    `${(process.uptime() / 60).toFixed(1)} minutes, ${cpuMinutes().toFixed(1)} CPU minutes on this machine; ` +
       `${availableParallelism()} cores, load ${loadavg()[1]?.toFixed(1)} over the last five minutes`,
   );
 }

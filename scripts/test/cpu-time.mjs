@@ -11,7 +11,10 @@ const ticksPerSecond = 100;
  */
 export function cpuSeconds() {
   if (!existsSync('/proc/self/stat')) return undefined;
-  const processes = readdirSync('/proc').flatMap((entry) => (/^\d+$/.test(entry) ? (readStat(entry) ?? []) : []));
+  // Descendants have higher IDs, except just after the IDs have started again from the lowest.
+  const processes = readdirSync('/proc').flatMap((entry) =>
+    Number(entry) >= process.pid ? (readStat(entry) ?? []) : [],
+  );
   /** @param {number} parent @returns {number} */
   const below = (parent) =>
     processes.reduce((sum, child) => (child.parent === parent ? sum + child.ticks + below(child.pid) : sum), 0);

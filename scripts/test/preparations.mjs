@@ -1,5 +1,5 @@
 // @ts-check
-/** The static checks, and the set-up that tests need. All are independent of each other, and listed longest first. */
+/** What tests need installed, and the static checks. Those of a kind are independent of each other, and listed longest first. */
 import { newestLine } from '../nats-server/lines.mjs';
 import { prepareLines } from '../nats-server/tested-lines.mjs';
 import { demoBuild, ensureBuild, productionBuild, serviceBuild } from '../setup/build.mjs';
@@ -18,44 +18,55 @@ const script =
 /**
  * @param {Record<string, string>} env gets the variables that lead the tests to their servers and their browser
  * @param {boolean} full
+ * @param {import('./changed.mjs').Selection | null} selection
+ * @returns {Steps}
  */
-export function allPreparations(env, full) {
-  return /** @satisfies {Steps} */ ({
-    'nats-server': async () => void Object.assign(env, await prepareLines(full ? [newestLine] : 'any')),
-    lint: script('lint'),
-    Chromium: async () => {
-      const path = await ensureChromium();
-      if (path !== undefined) env['CHROMIUM_PATH'] = path;
-      return path;
-    },
-    'builds and their sizes': async () => {
-      for (const build of [productionBuild, demoBuild, serviceBuild]) await ensureBuild(build);
-      await command(run(process.execPath, ['scripts/check-bundle.mjs']));
-    },
-    'dead code': script('dead-code'),
-    types: script('types'),
-    'number of browser tests': countBrowserTests,
-    messages: () => command(run(process.execPath, ['scripts/check-messages.mjs'])),
-    format: script('format:check'),
-  });
+export function installations(env, full, selection) {
+  const needsBrowser = selection === null || selection.browserTests.length > 0;
+  return {
+    ...((needsBrowser || selection.realTests.length > 0) && {
+      'nats-server': async () => void Object.assign(env, await prepareLines(full ? [newestLine] : 'any')),
+    }),
+    ...(needsBrowser && {
+      Chromium: async () => {
+        const path = await ensureChromium();
+        if (path !== undefined) env['CHROMIUM_PATH'] = path;
+        return path;
+      },
+    }),
+  };
 }
+
+const all = /** @satisfies {Steps} */ ({
+  lint: script('lint'),
+  'builds and their sizes': async () => {
+    for (const build of [productionBuild, demoBuild, serviceBuild]) await ensureBuild(build);
+    await command(run(process.execPath, ['scripts/check-bundle.mjs']));
+  },
+  'dead code': script('dead-code'),
+  types: script('types'),
+  'number of browser tests': countBrowserTests,
+  messages: () => command(run(process.execPath, ['scripts/check-messages.mjs'])),
+  format: script('format:check'),
+});
+
+/** @param {boolean} isNeeded @param {...keyof typeof all} names @returns {Steps} */
+const when = (isNeeded, ...names) => (isNeeded ? Object.fromEntries(names.map((name) => [name, all[name]])) : {});
+
+/** A plain `npm test` leaves the repository's housekeeping to the full run. @param {boolean} full @returns {Steps} */
+export const checksOfSize = (full) => (full ? all : when(true, 'lint', 'builds and their sizes', 'types', 'format'));
 
 /**
  * Only those that these changes can affect, and where a tool allows it, only on the changed files.
- * @param {Record<string, string>} env
  * @param {import('./changed.mjs').Selection} selection
  * @returns {Steps}
  */
-export function preparationsFor(env, { files, code, hasCode, realTests, browserTests }) {
-  const all = allPreparations(env, true);
+export function checksFor({ files, code, hasCode, browserTests }) {
   const source = code.filter((file) => file.startsWith('src/'));
   const layers = ['--config', '.dependency-cruiser.cjs', ...source];
   const noneIsFine = '--no-error-on-unmatched-pattern';
-  /** @param {boolean} isNeeded @param {...keyof typeof all} names */
-  const when = (isNeeded, ...names) => (isNeeded ? Object.fromEntries(names.map((name) => [name, all[name]])) : {});
   return {
-    ...when(realTests.length + browserTests.length > 0, 'nats-server'),
-    ...when(browserTests.length > 0, 'Chromium', 'builds and their sizes', 'number of browser tests'),
+    ...when(browserTests.length > 0, 'builds and their sizes', 'number of browser tests'),
     ...when(hasCode, 'dead code', 'types'),
     ...when(source.length > 0, 'messages'),
     ...(code.length > 0 && { lint: () => command(runPackage('oxlint/bin/oxlint', [noneIsFine, ...code])) }),

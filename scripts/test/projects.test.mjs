@@ -1,6 +1,9 @@
 // @ts-check
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import config from '../../vitest.config';
+import { listFiles } from '../setup/checkout.mjs';
+import { root } from '../setup/run.mjs';
 
 /** @typedef {{ name: string, include: string[], maxWorkers?: unknown, sequence?: { groupOrder?: number } }} Project */
 
@@ -20,4 +23,11 @@ test('projects that run at the same time agree on the number of workers, or Vite
     (project) => project.maxWorkers !== projects.find((other) => groupOf(other) === groupOf(project))?.maxWorkers,
   );
   expect(disagreeing.map(({ name }) => name)).toEqual([]);
+});
+
+test('exactly the tests named .tsx ask for a DOM, because a change of environment restarts a shared process', () => {
+  const asksForDom = (/** @type {string} */ file) =>
+    /^\/\/ @vitest-\w+ jsdom/m.test(readFileSync(`${root}/${file}`, 'utf8'));
+  const tests = listFiles('src').filter((file) => /\.test\.tsx?$/.test(file));
+  expect(tests.filter((file) => file.endsWith('.tsx') !== asksForDom(file))).toEqual([]);
 });

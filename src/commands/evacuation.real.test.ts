@@ -14,7 +14,7 @@ import { only, startTestPage, type TestPage } from '../testing/engine/test-page'
 import { startWriters } from '../testing/engine/traffic';
 import { createCommands } from './create-commands';
 
-/** Number of streams; `npm run check:evacuation` uses more. */
+/** Number of streams; `npm run verify evacuation` uses more. */
 const size = Number(process.env['CONCLAVE_EVACUATED_STREAMS'] ?? 12);
 const hub = domainName('');
 

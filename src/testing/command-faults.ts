@@ -54,7 +54,7 @@ export async function outcomeOf(
 
 /**
  * Checks that, under any fault, no action is sent twice or wrongly reported as done. Actions share the code that sends,
- * so only the first meets every fault, and the others one of each category. `npm run check:matrix` tries all on all.
+ * so only the first meets every fault, and the others one of each category. `npm run verify matrix` tries all on all.
  */
 export function describeFaults(createCommands: CommandFactory, cases: Readonly<Record<string, FaultCase>>): void {
   describe.each(Object.entries(cases))('%s', (name, { command, prepare, apply, interfere }) => {

@@ -57,7 +57,7 @@ export class NatsCli {
 /** The CLI, signed in to the APP account of the test cluster. */
 export function cliFor({ cluster }: ConfigTestbed): NatsCli {
   const tool = process.env['NATS_CLI'];
-  if (tool === undefined) throw new Error('this runs by `npm run check:exports`');
+  if (tool === undefined) throw new Error('this runs by `npm run verify exports`');
   const url = `nats://127.0.0.1:${cluster.servers[0]!.clientPort}`;
   return new NatsCli(tool, { url, ...cluster.logins.app });
 }

@@ -20,7 +20,7 @@ import {
 } from './aids';
 import type { Guides, StepAid } from './guide';
 
-/** The guides that `npm run check:repairs` follows on real servers: see docs/use/repairs.md. */
+/** The guides that `npm run verify repairs` follows on real servers: see docs/use/repairs.md. */
 export const repairGuides: Guides<FindingCode> = {
   metaNoQuorum(finding) {
     const missing = namedServers(finding, 'servers');
