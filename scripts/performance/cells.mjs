@@ -46,11 +46,11 @@ export const summary = (label, name) => [
   ...worst(label, name).slice(1),
 ];
 
-/** Three digits, which is more than two runs have in common. @param {number} value @param {BenchResult['unit']} unit @returns {string} */
+/** About three digits, which is more than two runs have in common. @param {number} value @param {BenchResult['unit']} unit @returns {string} */
 function amount(value, unit) {
   if (unit === 'KiB' && value >= 1024) return amount(value / 1024, 'MiB');
   if (unit === 'ms' && value >= 1000) return amount(value / 1000, 's');
-  const digits = value < 10 ? { maximumFractionDigits: unit === 's' ? 2 : 1 } : { maximumSignificantDigits: 3 };
-  const number = value > 0 && value < 0.05 ? '<0.1' : value.toLocaleString('en', digits);
+  const decimals = value >= 100 ? 0 : value < 10 && unit === 's' ? 2 : 1;
+  const number = value > 0 && value < 0.05 ? '<0.1' : value.toLocaleString('en', { maximumFractionDigits: decimals });
   return `${number} ${unit}`.trim();
 }

@@ -6,6 +6,11 @@
  * @type {Readonly<Record<string, { upTo: import('./results.mjs').Bounds, what: string, why: string }>>}
  */
 export const knownMisses = {
+  'task time, 20,000 consumers: the stream list': {
+    upTo: { max: 85 },
+    what: 'The longest task while a list of 10,000 streams is watched',
+    why: "About twice a minute, Chromium collects the garbage of the page's heap of 35 MiB.",
+  },
   'thirty pages publish such messages: the reads of another tenant': {
     upTo: { max: 1000 },
     what: "A tenant's slowest read while thirty pages of another publish large messages",
