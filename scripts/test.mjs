@@ -8,12 +8,13 @@ import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
+import { root } from './setup/run.mjs';
 import { describeBudget } from './test/budget.mjs';
 import { changedFiles, selectFor } from './test/changed.mjs';
 import { printCosts, startCpuMeter } from './test/costs.mjs';
 import { slowness } from './test/machine-speed.mjs';
 import { checksFor, checksOfSize, installations } from './test/preparations.mjs';
-import { playwright, resultsOfThisRun, vitest } from './test/runners.mjs';
+import { playwright, vitest } from './test/runners.mjs';
 import { sizeVariable } from './test/sizes.mjs';
 import { Tally } from './test/tally.mjs';
 
@@ -26,7 +27,7 @@ const size = full || selection !== null ? 'full' : 'quick';
 const env = { [sizeVariable]: size, GOGC: '400' };
 const tally = new Tally();
 
-rmSync(resultsOfThisRun, { recursive: true, force: true });
+rmSync(`${root}/test-results`, { recursive: true, force: true });
 await tally.step('packages', () => ensureDependencies().then(() => undefined));
 await sideBySide(installations(env, size === 'full', selection));
 const budget = selection === null && { slowness: slowness(), spent: startCpuMeter() };

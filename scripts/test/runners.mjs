@@ -1,13 +1,7 @@
 // @ts-check
-import { root, runPackage } from '../setup/run.mjs';
+import { runPackage } from '../setup/run.mjs';
 import { newReport, reportVariable } from './report.mjs';
 import { browserTests, sizeVariable } from './sizes.mjs';
-
-/**
- * Each run begins without this folder. Vitest's projects share what they compile in it. A lasting cache would miss the
- * new files of an `import.meta.glob`.
- */
-export const resultsOfThisRun = `${root}/test-results`;
 
 /**
  * @param {Promise<{ code: number, output: string }>} running
@@ -30,8 +24,6 @@ export async function vitest(projects, env, related) {
     [
       ...(related === undefined ? ['run'] : ['related', '--run', ...related]),
       ...projects.map((project) => `--project=${project}`),
-      '--experimental.fsModuleCache',
-      `--experimental.fsModuleCachePath=${resultsOfThisRun}/modules`,
       '--reporter=default',
       '--reporter=./scripts/test/vitest-reporter.mjs',
     ],
