@@ -284,49 +284,45 @@ async function openAs(page: Page, role: Role) {
   return refusals;
 }
 
-test(
-  'a viewer’s pages load without a refusal, and those of an operator say which role they need',
-  { tag: '@screens' },
-  async ({ page }) => {
-    const refusals = await openAs(page, 'viewer');
-    await expect(page.getByText('Read-only view')).toBeVisible();
-    const main = page.getByRole('main');
-    const stream = 'streams/APP/operator';
-    const looking = {
-      ...{ meta: 'meta-drawing', servers: 'server-row', 'servers/n1': 'server-title', placement: 'placement-matrix' },
-      ...{ streams: 'stream-row', [`${stream}/consumers/reader`]: 'consumer-config', consumers: 'consumer-row' },
-      ...{ [stream]: 'activity-link', expected: 'expected-row', clients: 'client-row', accounts: 'account-row' },
-      ...{ 'accounts/APP': 'account-title', access: 'access-row', topology: 'topology-server', activity: 'change-row' },
-      'what-if?servers=n1': 'what-if-streams',
-    };
-    const visitPage = async (path: string, shown: () => ReturnType<Page['locator']>) => {
-      await goTo(page, path);
-      await expect(shown().first(), path).toBeVisible();
-      await expect(main.locator('.appear-late[role="status"]'), path).toHaveCount(0);
-      await expect(main.locator('a[href*="/create/"], a[href$="/edit"], a[href$="/publish"]'), path).toHaveCount(0);
-    };
-    for (const [path, id] of Object.entries(looking)) await visitPage(path, () => main.getByTestId(id));
-    await visitPage('kv', () => main.getByText('keys', { exact: true }));
-    await visitPage('objects', () => main.getByText('files', { exact: true }));
-    await visitPage('walls', () => main.getByText(/administrator/i));
-    await visitPage('lag', () => main.getByRole('heading', { name: /lag/i }));
-    const ofStream = ['messages', 'subjects', 'publish', 'edit', 'create/consumer', 'consumers/reader/fetch'];
-    const others = [
-      'kv/APP/keys',
-      'objects/APP/files',
-      'create/stream',
-      'restore',
-      'rolling-restart',
-      'servers/n1/take-out',
-    ];
-    for (const path of [...ofStream.map((part) => `${stream}/${part}`), ...others]) {
-      await visitPage('servers', () => main.getByTestId('server-row'));
-      await visitPage(path, () => main.getByText('This needs the operator role'));
-    }
-    await visitPage('activity', () => main.getByTestId('change-row').filter({ hasText: 'Ada · admin' }));
-    expect(refusals).toEqual([]);
-  },
-);
+test('a viewer’s pages load without a refusal, and those of an operator say which role they need', async ({ page }) => {
+  const refusals = await openAs(page, 'viewer');
+  await expect(page.getByText('Read-only view')).toBeVisible();
+  const main = page.getByRole('main');
+  const stream = 'streams/APP/operator';
+  const looking = {
+    ...{ meta: 'meta-drawing', servers: 'server-row', 'servers/n1': 'server-title', placement: 'placement-matrix' },
+    ...{ streams: 'stream-row', [`${stream}/consumers/reader`]: 'consumer-config', consumers: 'consumer-row' },
+    ...{ [stream]: 'activity-link', expected: 'expected-row', clients: 'client-row', accounts: 'account-row' },
+    ...{ 'accounts/APP': 'account-title', access: 'access-row', topology: 'topology-server', activity: 'change-row' },
+    'what-if?servers=n1': 'what-if-streams',
+  };
+  const visitPage = async (path: string, shown: () => ReturnType<Page['locator']>) => {
+    await goTo(page, path);
+    await expect(shown().first(), path).toBeVisible();
+    await expect(main.locator('.appear-late[role="status"]'), path).toHaveCount(0);
+    await expect(main.locator('a[href*="/create/"], a[href$="/edit"], a[href$="/publish"]'), path).toHaveCount(0);
+  };
+  for (const [path, id] of Object.entries(looking)) await visitPage(path, () => main.getByTestId(id));
+  await visitPage('kv', () => main.getByText('keys', { exact: true }));
+  await visitPage('objects', () => main.getByText('files', { exact: true }));
+  await visitPage('walls', () => main.getByText(/administrator/i));
+  await visitPage('lag', () => main.getByRole('heading', { name: /lag/i }));
+  const ofStream = ['messages', 'subjects', 'publish', 'edit', 'create/consumer', 'consumers/reader/fetch'];
+  const others = [
+    'kv/APP/keys',
+    'objects/APP/files',
+    'create/stream',
+    'restore',
+    'rolling-restart',
+    'servers/n1/take-out',
+  ];
+  for (const path of [...ofStream.map((part) => `${stream}/${part}`), ...others]) {
+    await visitPage('servers', () => main.getByTestId('server-row'));
+    await visitPage(path, () => main.getByText('This needs the operator role'));
+  }
+  await visitPage('activity', () => main.getByTestId('change-row').filter({ hasText: 'Ada · admin' }));
+  expect(refusals).toEqual([]);
+});
 
 test('only an administrator is offered to sign the service in to an account', async ({ page, browser }) => {
   const [operator, administrator] = [page, await browser.newPage()];

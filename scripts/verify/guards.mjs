@@ -17,7 +17,7 @@ const exampleOf = (/** @type {string} */ name) => `docs/operate/examples/${name}
 /** @type {Readonly<Record<string, readonly string[]>>} */
 export const guards = {
   // It takes two minutes, so it runs after any change to what the browser shows.
-  screens: [...within('src', 'app/ flows/ pages/ state/ text/ ui/ widgets/ service/access/ service/walls/'), 'public/'],
+  screens: [...within('src', 'app/ flows/ pages/ state/ text/ ui/ widgets/ service/walls/'), 'public/'],
   browser: [
     ...within('src/flows', 'client/ restore/ stream-content/'),
     ...within('src/state', 'account/ sign-in/ stored/'),
