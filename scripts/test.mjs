@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * `npm test`: sets everything up, runs the static checks, the cheap unit tests and the main journeys, and ends with
- * `N passed, N failed`. With CI=true or --full, also the other unit tests, the tests on real servers and every screen in a
+ * `N passed, N failed`. With CI=true or --full, also the other unit tests, the tests on real servers and most screens in a
  * browser. With --changed or --changed=COMMIT, only what the changes since the last commit, or since that one, can affect.
  */
 import { rmSync } from 'node:fs';
