@@ -7,6 +7,9 @@ const root = '^(src|scripts/lint-canary)';
 /** What the engine hands to the commands. Both engines may name this type; only the full one loads the commands. */
 const commandDeps = `${root}/commands/deps\\.ts$`;
 
+/** What the commands hand back. The engine may name this type, but only the full one may load the file. */
+const commandsEntry = `${root}/commands/create-commands\\.ts$`;
+
 const layers = {
   lib: [],
   sdk: [],
@@ -47,7 +50,7 @@ function exceptions(layer) {
   if (layer === 'state') return [`${root}/engine/(protocol|codec)\\.ts$`];
   if (layer === 'pages' || layer === 'flows') return [`${root}/engine/protocol\\.ts$`];
   if (layer === 'ui') return [`${root}/text/(locale|translator)\\.ts$`];
-  if (layer === 'engine') return [commandDeps];
+  if (layer === 'engine') return [commandDeps, commandsEntry];
   return [];
 }
 
@@ -60,7 +63,8 @@ const domainFolders = [
   ...within('cluster', 'known-clusters losses verification balance'),
   ...within('cluster', 'meta placement topology lag raft-log failure-impact incidents trends diagnosis'),
   ...within('config', 'schema stream consumer removal form'),
-  ...within('actions', 'commands preconditions arrival audit evacuation balance rules checklists expected'),
+  ...within('actions', 'commands preconditions arrival audit evacuation steps bulk leaders spread'),
+  ...within('actions', 'rules maintenance expected'),
   ...within('account', 'bodies backup queries'),
   ...within('streaming', 'system move'),
   'runs',
@@ -95,6 +99,11 @@ const owners = {
   '@tanstack/react-query': '(state|app)',
   zustand: '(state|ui|widgets)',
   i18next: '(text|ui|app)',
+};
+
+const outsideFullEngine = {
+  path: `${root}/`,
+  pathNot: `${root}/(commands/|service/|engine/full\\.ts$)|\\.(test|cli|repairs|findings|plans)\\.`,
 };
 
 module.exports = {
@@ -143,11 +152,14 @@ module.exports = {
     {
       name: 'commands-only-in-the-full-engine',
       severity: 'error',
-      from: {
-        path: `${root}/`,
-        pathNot: `${root}/(commands/|service/|engine/full\\.ts$)|\\.(test|cli|repairs|findings|plans)\\.`,
-      },
-      to: { path: `${root}/(commands|wire/ops)/`, pathNot: commandDeps },
+      from: outsideFullEngine,
+      to: { path: `${root}/(commands|wire/ops)/`, pathNot: [commandDeps, commandsEntry] },
+    },
+    {
+      name: 'commands-only-in-the-full-engine',
+      severity: 'error',
+      from: outsideFullEngine,
+      to: { path: commandsEntry, dependencyTypesNot: ['type-only'] },
     },
     {
       name: 'flows-only-through-their-entry',

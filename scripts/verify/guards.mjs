@@ -84,13 +84,13 @@ export const guards = {
   repairs: ['src/text/findings/', 'src/domain/actions/commands/rebuild'],
   replicas: ['commands', 'domain/cluster', 'engine/modules', 'flows'].map((layer) => `src/${layer}/verification/`),
   fleet: ['src/collect/polls/', 'src/domain/cluster/model/', 'src/state/cluster/'],
-  maintenance: ['src/domain/actions/checklists/', 'src/flows/checklists/', 'src/engine/modules/maintenance/'],
-  replacement: ['src/flows/replacement/', 'src/domain/actions/checklists/', 'src/domain/actions/rules/server-'],
+  maintenance: ['src/domain/actions/maintenance/', 'src/flows/maintenance/', 'src/engine/modules/maintenance/'],
+  replacement: ['src/flows/replacement/', 'src/domain/actions/maintenance/', 'src/domain/actions/rules/server-'],
   spread: [
     'src/flows/spread/',
-    'src/domain/actions/balance/',
+    ...within('src/domain/actions', 'steps/ bulk/ leaders/ spread/'),
     'src/domain/runs/',
-    ...within('src/engine/modules', 'runs/ sequences/'),
+    ...within('src/engine/modules', 'runs/ steps/'),
   ],
   'automation/gate': [
     ...within('src/service', 'api/ maintenance/ guard/'),
@@ -109,7 +109,7 @@ export const guards = {
     'src/domain/cluster/trends/',
     ...within('src/engine/modules', 'history/ activity/ trends/'),
   ],
-  'questions/audit': ['src/service/report/', 'src/text/report/', `${diagnosis}/readiness/`],
+  'questions/audit': ['src/service/report/', 'src/text/report/', `${diagnosis}/report/`],
   evacuation: ['src/commands/evacuation', 'src/domain/actions/evacuation/', 'src/domain/cluster/placement/'],
   rules: within('src/domain/config', 'consumer/ schema/ stream/'),
   exports: [

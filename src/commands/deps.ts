@@ -16,8 +16,6 @@ import type { Result } from '../lib/result';
 import type { LinkProblem, Transport } from '../transport/transport';
 import type { AccountConnections } from './account-connections';
 
-export type { Commands } from './create-commands';
-
 /** Which data to re-read for a command. */
 export type RereadScope =
   | { readonly kind: 'meta' }

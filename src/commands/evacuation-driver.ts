@@ -1,4 +1,4 @@
-import { isMoving } from '../domain/actions/checklists/decommission';
+import { isMoving } from '../domain/actions/maintenance/decommission';
 import type { Command, Outcome } from '../domain/actions/commands/command';
 import {
   evacuationClusterOf,

@@ -1,4 +1,5 @@
-import type { CommandDeps, Commands } from '../commands/deps';
+import type { Commands } from '../commands/create-commands';
+import type { CommandDeps } from '../commands/deps';
 import type { ContentBudget } from '../domain/account/queries/content-budget';
 import type { Clock } from '../domain/base/clock';
 import type { StreamingSignIn } from '../domain/streaming/system/system';

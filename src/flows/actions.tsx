@@ -2,12 +2,12 @@ import type { ConsumerModel, MetaGroup, ServerModel } from '../domain/cluster/mo
 import { isNotResponding } from '../domain/cluster/model/presence';
 import { isStuck } from '../domain/cluster/raft/leadership';
 import { useNow } from '../ui/use-now';
-import { MaintenanceLink } from './checklists/links';
+import { MaintenanceLink } from './maintenance/links';
 import { ConsumerLinks } from './client/links';
 import { CommandButton } from './command-button';
 import { PauseButton } from './consumer-controls';
 import { ServerEvacuation } from './evacuation/evacuation-button';
-import { LeadersButton } from './leaders-button';
+import { LeadersButton } from './leaders/leaders-button';
 import { ReplaceLink } from './replacement/replace-link';
 import { SpreadButton } from './spread/spread-button';
 

@@ -3,7 +3,7 @@ import { isBulk, isStepDone, phaseOfRun, type Run } from '../domain/runs/run';
 import { useStreams } from '../state/cluster/use-streams';
 import { useRows } from '../state/engine/use-topic';
 import { BulkDialog } from './bulk/bulk-dialog';
-import { LeadersDialog } from './leaders-dialog';
+import { LeadersDialog } from './leaders/leaders-dialog';
 import { SpreadDialog } from './spread/spread-dialog';
 import { VerifyDialog } from './verification/verify-dialog';
 

@@ -8,7 +8,7 @@ import type { Run, RunControl } from '../domain/runs/run';
 import type { CommandFactory } from '../engine/deps';
 import { sessionDispatch } from '../engine/dispatch';
 import { MaintenanceModule } from '../engine/modules/maintenance/module';
-import { maxActiveRuns } from '../engine/modules/sequences/module';
+import { maxActiveRuns } from '../engine/modules/steps/module';
 import type { PatchMessage } from '../engine/protocol';
 import { memoryKnownClusterStore } from '../engine/storage/known-cluster-store';
 import { tenantOf } from '../engine/tenant/tenants';

@@ -1,5 +1,5 @@
-import type { Blocker } from '../domain/actions/checklists/checklist';
-import { pageHolder, type StopGrant } from '../domain/actions/checklists/stop-grant';
+import type { Blocker } from '../domain/actions/maintenance/checklist';
+import { pageHolder, type StopGrant } from '../domain/actions/maintenance/stop-grant';
 import { streamPlace, type ServerName } from '../domain/base/ids';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import { unknownText } from './format';
@@ -15,25 +15,25 @@ const maxNamesShown = 4;
 export function describeBlocker(t: Translate, blocker: Blocker): string {
   switch (blocker.kind) {
     case 'noMetaLeader':
-      return t('checks:hindrance.noMetaLeader');
+      return t('maintenance:hindrance.noMetaLeader');
     case 'noSpareVote': {
       const { have, need, of } = blocker.quorum;
-      return t('checks:hindrance.noSpareVote', { have: have ?? '?', need, of });
+      return t('maintenance:hindrance.noSpareVote', { have: have ?? '?', need, of });
     }
     case 'silent':
-      return t('checks:hindrance.silent', {
+      return t('maintenance:hindrance.silent', {
         count: blocker.servers.length,
         servers: serverNames(t, blocker.servers),
       });
     case 'late':
-      return t('checks:hindrance.late', { servers: serverNames(t, blocker.servers) });
+      return t('maintenance:hindrance.late', { servers: serverNames(t, blocker.servers) });
     case 'leaving':
-      return t('checks:hindrance.leaving', {
+      return t('maintenance:hindrance.leaving', {
         count: blocker.servers.length,
         servers: serverNames(t, blocker.servers),
       });
     case 'unhealthy':
-      return t('checks:hindrance.unhealthy', {
+      return t('maintenance:hindrance.unhealthy', {
         count: blocker.servers.length,
         servers: serverNames(t, blocker.servers),
         reason: shorten(literal(blocker.reason), 200),
@@ -42,15 +42,18 @@ export function describeBlocker(t: Translate, blocker: Blocker): string {
       return describeGrant(t, blocker.grant);
     case 'consumers': {
       const names = blocker.consumers.map(({ stream, name }) => `${streamPlace(stream).name}/${name}`);
-      return t('checks:hindrance.consumers', { count: names.length, consumers: nameList(t, names, maxNamesShown) });
+      return t('maintenance:hindrance.consumers', {
+        count: names.length,
+        consumers: nameList(t, names, maxNamesShown),
+      });
     }
     case 'ghosts':
-      return t('checks:hindrance.ghosts', { count: blocker.count });
+      return t('maintenance:hindrance.ghosts', { count: blocker.count });
     case 'stopped':
     case 'notWhole':
     case 'changing':
     case 'unread':
-      return t(`checks:hindrance.${blocker.kind}`, {
+      return t(`maintenance:hindrance.${blocker.kind}`, {
         count: blocker.streams.length,
         streams: streamNames(t, blocker.streams),
       });
@@ -59,7 +62,7 @@ export function describeBlocker(t: Translate, blocker: Blocker): string {
 
 function describeGrant(t: Translate, { server, holder, person, since }: StopGrant): string {
   const values = { server: literal(server), person: literal(person ?? unknownText), time: formatMoment(since) };
-  return t(holder === pageHolder ? 'checks:grant.ofPage' : 'checks:grant.ofScript', values);
+  return t(holder === pageHolder ? 'maintenance:grant.ofPage' : 'maintenance:grant.ofScript', values);
 }
 
 export function serverNames(t: Translate, servers: readonly ServerName[]): string {

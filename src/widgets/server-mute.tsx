@@ -18,8 +18,8 @@ export function ServerMuteNotice({ mute: { server, until, isLifted }, children }
   const values = { server: literal(server), time: formatMoment(until) };
   return (
     <div data-testid="server-mute" className="wrap-anywhere">
-      <Notice tone="warn" title={t('checks:mute.title', values)} actions={children}>
-        {t(isLifted ? 'checks:mute.lifted' : 'checks:mute.on', values)}
+      <Notice tone="warn" title={t('maintenance:mute.title', values)} actions={children}>
+        {t(isLifted ? 'maintenance:mute.lifted' : 'maintenance:mute.on', values)}
       </Notice>
     </div>
   );
@@ -29,7 +29,7 @@ export function ServerMuteNotice({ mute: { server, until, isLifted }, children }
 export function ServerMuteCell({ mute: { until, isLifted }, children }: ServerMuteProps) {
   const { t } = useTranslation();
   const Icon = isLifted ? Bell : BellOff;
-  const text = isLifted ? t('checks:mute.liftedShort') : t('checks:mute.until', { time: formatClock(until) });
+  const text = isLifted ? t('maintenance:mute.liftedShort') : t('maintenance:mute.until', { time: formatClock(until) });
   return (
     <span data-testid="server-mute" className="inline-flex max-w-full items-center gap-2 align-middle text-warn-ink">
       <Icon size={14} aria-hidden className="shrink-0" />

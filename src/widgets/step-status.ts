@@ -1,4 +1,4 @@
-import type { SequenceStepState, StopReason } from '../domain/actions/balance/run-steps';
+import type { SequenceStepState, StopReason } from '../domain/actions/steps/run-steps';
 import type { HealthMark } from '../domain/cluster/model/cluster-model';
 import { literal } from '../text/literal';
 import type { Translate } from '../text/translator';
@@ -40,7 +40,7 @@ function describeStopReason(t: Translate, why: StopReason): string {
     case 'interrupted':
       return t('runs:interruptedStep');
     case 'maintenance':
-      return t('checks:mute.title', { server: literal(why.server) });
+      return t('maintenance:mute.title', { server: literal(why.server) });
     case 'called':
       return t('leaders:cancelled');
     case 'notSent':

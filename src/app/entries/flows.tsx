@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import engineUrl from '../../engine/full.ts?worker&url';
-import { FleetActions } from '../../flows/checklists/links';
+import { FleetActions } from '../../flows/maintenance/links';
 import { CommandHost } from '../../flows/command-host';
 import type { Flows } from '../../state/flows';
 import { lazyComponent as part } from '../../ui/lazy-component';
@@ -28,7 +28,7 @@ const flows: Required<Flows> = {
   AccountSignIn: part(async () => (await import('../../flows/access/account-sign-in')).AccountSignIn),
   BalanceActions: part(async () => (await import('../../flows/actions')).BalanceActions),
   BulkActions: part(async () => (await import('../../flows/bulk/bulk-actions')).BulkActions),
-  CancelMute: part(async () => (await import('../../flows/checklists/cancel-mute')).CancelMute),
+  CancelMute: part(async () => (await import('../../flows/maintenance/cancel-mute')).CancelMute),
   ClientActions: part(async () => (await import('../../flows/client-actions')).ClientActions),
   CommandButton: part(async () => (await import('../../flows/command-button')).CommandButton),
   ConsumerActions: part(async () => (await import('../../flows/actions')).ConsumerActions),
@@ -53,7 +53,7 @@ const flows: Required<Flows> = {
   WebhookTest: part(async () => (await import('../../flows/webhook-test')).WebhookTest),
   ConsumerFetchScreen: screen(async () => (await import('../../flows/client/fetch-screen')).FetchScreen),
   KeyValueBucket: screen(async () => (await import('../../flows/client/keys-screen')).KeysScreen),
-  MaintenanceScreen: screen(async () => (await import('../../flows/checklists/maintenance-page')).MaintenancePage),
+  MaintenanceScreen: screen(async () => (await import('../../flows/maintenance/maintenance-page')).MaintenancePage),
   ObjectStore: screen(async () => (await import('../../flows/client/objects-screen')).ObjectsScreen),
   StreamMessages: screen(async () => (await import('../../flows/stream-content/messages-page')).MessagesPage),
   StreamPublish: screen(async () => (await import('../../flows/client/publish-screen')).PublishScreen),

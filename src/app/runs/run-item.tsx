@@ -127,11 +127,12 @@ function markOf(run: Run): HealthMark {
 function titleOf(t: Translate, task: RunTask): string {
   const name = literal(nameOfTask(task));
   if (task.kind === 'streamScale') return t('runs:title.streamScale', { replicas: task.replicas });
-  if (task.kind === 'spread') return t('moves:spread.title');
+  if (task.kind === 'spread') return t('spread:title');
   if (task.kind === 'verification') return t('verify:title');
   if (isBulk(task)) return t(`bulk:title.${task.kind}`, { server: name });
   if (task.kind === 'leaders') return t(task.server ? 'leaders:awayTitle' : 'leaders:balanceTitle', { server: name });
-  if (task.kind === 'maintenance') return t(task.server ? 'checks:title' : 'checks:restart.title', { server: name });
+  if (task.kind === 'maintenance')
+    return t(task.server ? 'maintenance:title' : 'maintenance:restart.title', { server: name });
   return task.kind === 'evacuation' ? t('evacuate:title', { server: name }) : t(`runs:title.${task.kind}`, { name });
 }
 

@@ -71,7 +71,9 @@ export function usePaletteIndex(
     const href = ({ name }: ServerModel) => paths.maintenance(cluster, name);
     return {
       entries: servers.map(entryOf),
-      actions: [{ ...action(t('checks:link'), rows, rows.map(entryOf), href), words: t('palette:words.maintenance') }],
+      actions: [
+        { ...action(t('maintenance:link'), rows, rows.map(entryOf), href), words: t('palette:words.maintenance') },
+      ],
     };
   }, [t, cluster, servers, flows]);
 
@@ -191,8 +193,8 @@ function creations(t: Translate, cluster: string, flows: Flows): readonly Palett
     [flows.CreateBucket, t('bucket-list:keyValue.create'), paths.createBucket(cluster, 'keyValue')],
     [flows.CreateBucket, t('bucket-list:objects.create'), paths.createBucket(cluster, 'objects')],
     [flows.RestoreStream, t('streams:restore'), paths.restore(cluster)],
-    [flows.MaintenanceScreen, t('checks:restart.link'), paths.rollingRestart(cluster)],
-    [flows.FleetActions, t('moves:spread.open'), paths.servers(cluster, { open: 'spread' })],
+    [flows.MaintenanceScreen, t('maintenance:restart.link'), paths.rollingRestart(cluster)],
+    [flows.FleetActions, t('spread:open'), paths.servers(cluster, { open: 'spread' })],
   ] as const;
   return all
     .filter(([flow]) => flow !== undefined)

@@ -1,4 +1,4 @@
-import { stepStateOf } from '../../domain/actions/balance/run-steps';
+import { stepStateOf } from '../../domain/actions/steps/run-steps';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';

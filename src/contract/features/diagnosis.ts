@@ -11,7 +11,7 @@ import {
   type WithdrawIntentRequest,
 } from '../../domain/cluster/diagnosis/incident';
 import type { FindingIntent } from '../../domain/cluster/diagnosis/intent';
-import type { Readiness } from '../../domain/cluster/diagnosis/readiness/readiness';
+import type { Readiness } from '../../domain/cluster/diagnosis/report/readiness';
 import type { Loss } from '../../domain/cluster/losses/loss';
 import { ofAccount, ofCluster } from '../access';
 import { byKind, list, localTime, server, shape, text, whole } from '../arguments/fields';

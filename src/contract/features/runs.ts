@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import { maxBulkStreams, type BulkAction } from '../../domain/actions/balance/bulk';
-import type { SequenceStep } from '../../domain/actions/balance/run-steps';
-import type { StopGrant } from '../../domain/actions/checklists/stop-grant';
+import { maxBulkStreams, type BulkAction } from '../../domain/actions/bulk/bulk';
+import type { SequenceStep } from '../../domain/actions/steps/run-steps';
+import type { StopGrant } from '../../domain/actions/maintenance/stop-grant';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import type { Run, RunStep, RunTask } from '../../domain/runs/run';
 import type { StreamVerification } from '../../domain/runs/verification';

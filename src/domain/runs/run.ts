@@ -1,6 +1,6 @@
 import type { JobRequest } from '../account/queries/client-queries';
-import type { BulkAction } from '../actions/balance/bulk';
-import type { SequenceStepState } from '../actions/balance/run-steps';
+import type { BulkAction } from '../actions/bulk/bulk';
+import type { SequenceStepState } from '../actions/steps/run-steps';
 import type { Command, Outcome } from '../actions/commands/command';
 import { streamPlace, type AccountId, type ServerName, type StreamKey } from '../base/ids';
 import type { LocalMs } from '../base/time';

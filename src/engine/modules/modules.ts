@@ -17,7 +17,7 @@ import { LeadershipsModule } from './leaderships/module';
 import { MaintenanceModule } from './maintenance/module';
 import { RaftLogModule } from './raft-log/module';
 import { RunsModule } from './runs/module';
-import { SequencesModule } from './sequences/module';
+import { StepsModule } from './steps/module';
 import { StreamingModule } from './streaming/module';
 import { StreamingMoveModule } from './streaming-move/module';
 import { TopologyModule } from './topology/module';
@@ -46,7 +46,7 @@ export const engineModules: readonly ModuleClass[] = [
   StreamingModule,
   ActionsModule,
   RunsModule,
-  SequencesModule,
+  StepsModule,
   MaintenanceModule,
   StreamingMoveModule,
   EvacuationModule,

@@ -1,6 +1,6 @@
 import { lazy, Suspense, useMemo, useState } from 'react';
 import { mayRun } from '../../contract/command-rights';
-import { maxBulkStreams, type BulkAction } from '../../domain/actions/balance/bulk';
+import { maxBulkStreams, type BulkAction } from '../../domain/actions/bulk/bulk';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { isNotResponding, isResponding } from '../../domain/cluster/model/presence';
 import { compareStreams } from '../../domain/cluster/model/stream-order';

@@ -2,7 +2,7 @@ import { isResponding } from '../../domain/cluster/model/presence';
 import { MissingAccess } from '../access/missing-access';
 import { lacksAccess } from '../blocked';
 import { useState } from 'react';
-import { bulkConfirmation, type BulkAction } from '../../domain/actions/balance/bulk';
+import { bulkConfirmation, type BulkAction } from '../../domain/actions/bulk/bulk';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { maxStreamReplicas } from '../../domain/cluster/raft/quorum';
 import { isStepDone } from '../../domain/runs/run';

@@ -1,4 +1,4 @@
-import type { SequenceStepState } from '../../domain/actions/balance/run-steps';
+import type { SequenceStepState } from '../../domain/actions/steps/run-steps';
 import type { Plan } from '../../domain/actions/commands/command';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { useTranslation, type Translate } from '../../ui/translate';

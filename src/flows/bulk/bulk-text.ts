@@ -1,4 +1,4 @@
-import { bulkTotals, type BulkAction } from '../../domain/actions/balance/bulk';
+import { bulkTotals, type BulkAction } from '../../domain/actions/bulk/bulk';
 import type { Plan } from '../../domain/actions/commands/command';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { formatBytes, formatCount } from '../../text/format';

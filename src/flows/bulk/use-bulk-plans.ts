@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { bulkCommand, type BulkAction } from '../../domain/actions/balance/bulk';
+import { bulkCommand, type BulkAction } from '../../domain/actions/bulk/bulk';
 import type { Command, Plan } from '../../domain/actions/commands/command';
 import { asStepOfRun } from '../../domain/actions/preconditions/copy-risk';
 import type { DurationMs } from '../../domain/base/time';

@@ -1,4 +1,4 @@
-import type { HomelessStream } from '../../domain/actions/checklists/replacement';
+import type { HomelessStream } from '../../domain/actions/maintenance/replacement';
 import type { StayReason } from '../../domain/actions/evacuation/evacuation';
 import { literal } from '../../text/literal';
 import { formatList, joinSentences } from '../../text/locale';

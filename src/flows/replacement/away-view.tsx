@@ -1,12 +1,12 @@
 import { useState } from 'react';
-import type { AwayServer } from '../../domain/actions/checklists/replacement';
+import type { AwayServer } from '../../domain/actions/maintenance/replacement';
 import { streamPlace } from '../../domain/base/ids';
 import { nameList } from '../../text/name-list';
 import { Button } from '../../ui/button';
 import { Notice } from '../../ui/notice';
 import { Panel } from '../../ui/panel';
 import { useTranslation } from '../../ui/translate';
-import { HostStep } from '../checklists/host-step';
+import { HostStep } from '../maintenance/host-step';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from '../command-run-parts';
 import { ConfirmationFields } from '../confirmation-fields';
 import { useCommandRun, type CommandRunState } from '../use-command-run';

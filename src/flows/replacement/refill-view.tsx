@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { maxBulkStreams } from '../../domain/actions/balance/bulk';
-import type { Refill } from '../../domain/actions/checklists/replacement';
+import { maxBulkStreams } from '../../domain/actions/bulk/bulk';
+import type { Refill } from '../../domain/actions/maintenance/replacement';
 import type { ServerName } from '../../domain/base/ids';
 import { isProblem, leadFinding } from '../../domain/cluster/diagnosis/incident';
 import { needsPerson } from '../../domain/cluster/diagnosis/lasting';
@@ -32,7 +32,7 @@ export function RefillView({ name, refill }: { readonly name: ServerName; readon
   };
   return (
     <div className="grid items-start gap-4 @3xl:grid-cols-2">
-      <Panel title={t('checks:step.whole')}>
+      <Panel title={t('maintenance:step.whole')}>
         <div className="flex flex-col items-start gap-3">
           <p>{t(`replace:fate.${fate}`, { server: literal(name) })}</p>
           {(['streams', 'consumers'] as const).map((kind) => (

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { replacementOf, type Replacement } from '../../domain/actions/checklists/replacement';
+import { replacementOf, type Replacement } from '../../domain/actions/maintenance/replacement';
 import type { ServerName } from '../../domain/base/ids';
 import { useCluster } from '../../state/cluster/use-rows';
 import { useClusterKey } from '../../state/use-page-search';
@@ -10,7 +10,7 @@ import { Mark } from '../../ui/mark';
 import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
 import { OmittedConsumers } from '../../widgets/poll-coverage';
-import type { MaintenanceState } from '../checklists/use-maintenance';
+import type { MaintenanceState } from '../maintenance/use-maintenance';
 import { AwayView } from './away-view';
 import { RefillView } from './refill-view';
 
@@ -31,7 +31,7 @@ export function ReplacementPage({ name, state }: { readonly name: ServerName; re
           <Mark tone={tones[verdict]} size={24} />
           {t(`replace:verdict.${verdict}`)}
         </h2>
-        {replacement.stage === 'unknown' && <p>{t('checks:unknown')}</p>}
+        {replacement.stage === 'unknown' && <p>{t('maintenance:unknown')}</p>}
         {replacement.stage === 'noMetaLeader' && (
           <div className="flex max-w-prose flex-col items-start gap-3">
             <p>{t('replace:noMetaLeader')}</p>

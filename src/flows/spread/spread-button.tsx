@@ -16,7 +16,7 @@ export function SpreadButton() {
   if (!useMay('spreadReplicas')) return null;
   return (
     <>
-      <Button onClick={() => set({ open: 'spread' })}>{t('moves:spread.open')}</Button>
+      <Button onClick={() => set({ open: 'spread' })}>{t('spread:open')}</Button>
       <Suspense>{open === 'spread' && <SpreadDialog onClose={() => set({ open: '' })} />}</Suspense>
     </>
   );

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { SpreadPlan } from '../../domain/actions/balance/spread';
+import type { SpreadPlan } from '../../domain/actions/spread/spread';
 import { phaseOfRun } from '../../domain/runs/run';
 import { err } from '../../lib/result';
 import { useEvacuationCluster } from '../../state/actions/use-evacuation';
@@ -45,7 +45,7 @@ export function SpreadDialog({ onClose }: { readonly onClose: () => void }) {
   return (
     <Dialog
       place="drawer"
-      title={t('moves:spread.title')}
+      title={t('spread:title')}
       closeLabel={t('actions:close')}
       onClose={onClose}
       actions={

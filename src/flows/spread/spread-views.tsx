@@ -1,4 +1,4 @@
-import { bytesOfReplica, maxReplicaMoves, replicaLoads, type SpreadPlan } from '../../domain/actions/balance/spread';
+import { bytesOfReplica, maxReplicaMoves, replicaLoads, type SpreadPlan } from '../../domain/actions/spread/spread';
 import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
 import { leaderOf } from '../../domain/actions/preconditions/group';
 import { isStepDone, phaseOfRun, type Run, type RunStep } from '../../domain/runs/run';
@@ -24,17 +24,17 @@ export function SpreadPlanView({ plan }: { readonly plan: SpreadPlan }) {
   const bytes = formatBytes(moves.reduce((sum, { stream }) => sum + bytesOfReplica(stream), 0));
   const elections = moves.filter(({ stream, from }) => leaderOf(stream) === from).length;
   const notes = [
-    count > 0 && t('moves:spread.how'),
-    elections > 0 && t('moves:spread.elections', { count: elections }),
-    !isEven && count >= maxReplicaMoves && t('moves:spread.more'),
+    count > 0 && t('spread:how'),
+    elections > 0 && t('spread:elections', { count: elections }),
+    !isEven && count >= maxReplicaMoves && t('spread:more'),
     // Streams that are left out may be the whole reason.
-    !isEven && count < maxReplicaMoves && atRisk.length === 0 && t('moves:spread.uneven'),
-    unfit > 0 && t('moves:spread.unfit', { count: unfit }),
+    !isEven && count < maxReplicaMoves && atRisk.length === 0 && t('spread:uneven'),
+    unfit > 0 && t('spread:unfit', { count: unfit }),
   ].filter((note) => note !== false);
   return (
     <>
       <p className="type-strong">
-        {count > 0 ? t('moves:spread.lead', { count, bytes }) : t(isEven ? 'moves:spread.even' : 'moves:spread.none')}
+        {count > 0 ? t('spread:lead', { count, bytes }) : t(isEven ? 'spread:even' : 'spread:none')}
       </p>
       <Loads
         columns={
@@ -43,7 +43,7 @@ export function SpreadPlanView({ plan }: { readonly plan: SpreadPlan }) {
                 [t('leaders:before'), before],
                 [t('leaders:after'), after],
               ]
-            : [[t('checks:comparison.now'), before]]
+            : [[t('maintenance:comparison.now'), before]]
         }
       />
       {notes.map((note) => (
@@ -80,16 +80,16 @@ export function SpreadProgress({ run, cluster }: { readonly run: Run; readonly c
   return (
     <>
       <p role="status" className="type-strong">
-        {withLabel(t(`runs:state.${run.state}`), t('checks:count.moved', run.progress))}
+        {withLabel(t(`runs:state.${run.state}`), t('maintenance:count.moved', run.progress))}
       </p>
       {isStale ? (
-        <Notice tone="unknown" title={t('checks:unknown')} />
+        <Notice tone="unknown" title={t('maintenance:unknown')} />
       ) : (
-        <Loads columns={[[t('checks:comparison.now'), replicaLoads(cluster)]]} />
+        <Loads columns={[[t('maintenance:comparison.now'), replicaLoads(cluster)]]} />
       )}
       {steps.map((step, index) => needsAttention(step) && <MoveRow key={index} step={step} cluster={cluster} />)}
       {phaseOfRun(run) === 'active' && <p className="text-text-2">{t('runs:goesOn')}</p>}
-      {run.state === 'done' && <p className="text-text-2">{t('moves:spread.leaders')}</p>}
+      {run.state === 'done' && <p className="text-text-2">{t('spread:leaders')}</p>}
     </>
   );
 }
@@ -121,7 +121,7 @@ function Loads({ columns }: { readonly columns: readonly (readonly [title: strin
   const names = [...(columns[0]?.[1].keys() ?? [])].sort(compareNames);
   return (
     <table className="w-full">
-      <caption className="type-label pb-1 text-left text-text-3">{t('moves:spread.loads')}</caption>
+      <caption className="type-label pb-1 text-left text-text-3">{t('spread:loads')}</caption>
       <thead>
         <tr className="type-label text-text-3">
           <th className="text-left font-normal">{t('actions:targetServer')}</th>

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { planSpread, type SpreadPlan } from '../../domain/actions/balance/spread';
-import { blockersOf } from '../../domain/actions/checklists/blockers';
+import { planSpread, type SpreadPlan } from '../../domain/actions/spread/spread';
+import { blockersOf } from '../../domain/actions/maintenance/blockers';
 import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
 import { useCluster } from '../../state/cluster/use-rows';
 import { useStaleness } from '../../state/engine/use-engine-state';

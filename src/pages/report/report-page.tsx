@@ -1,4 +1,4 @@
-import { itemStates, toStaleReadiness, type Readiness } from '../../domain/cluster/diagnosis/readiness/readiness';
+import { itemStates, toStaleReadiness, type Readiness } from '../../domain/cluster/diagnosis/report/readiness';
 import { serverSubject } from '../../domain/cluster/diagnosis/subjects';
 import { useRow } from '../../state/engine/use-topic';
 import { useTenant } from '../../state/sign-in/use-tenant';

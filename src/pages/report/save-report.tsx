@@ -1,6 +1,6 @@
 import { Download } from 'lucide-react';
 import { useState } from 'react';
-import type { Readiness } from '../../domain/cluster/diagnosis/readiness/readiness';
+import type { Readiness } from '../../domain/cluster/diagnosis/report/readiness';
 import { useIncidentHistory } from '../../state/cluster/use-periods';
 import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { useStreams } from '../../state/cluster/use-streams';

@@ -15,7 +15,7 @@ export function useMuteColumn(columns: readonly ServerColumn[]): readonly Server
     const yielding = columns.map((column) => ((column.priority ?? 1) > 2 ? { ...column, isOptional: true } : column));
     return yielding.toSpliced(1, 0, {
       id: 'maintenance',
-      header: t('checks:mute.reason'),
+      header: t('maintenance:mute.reason'),
       width: '17rem',
       priority: 3,
       value: null,

@@ -1,6 +1,6 @@
 /** The model's rows as the API gives them. */
 import type * as v from 'valibot';
-import { pageHolder, type StopGrant } from '../../domain/actions/checklists/stop-grant';
+import { pageHolder, type StopGrant } from '../../domain/actions/maintenance/stop-grant';
 import type { Count } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';

@@ -1,13 +1,13 @@
 /** What the gate makes of one view of the cluster. */
-import { planLeadersOff, stepsOfPlan } from '../../domain/actions/balance/leaders';
-import { consumerBlockers } from '../../domain/actions/checklists/blockers';
-import { isPictureCurrent } from '../../domain/actions/checklists/current-picture';
-import { recoveryBlockers } from '../../domain/actions/checklists/recovery';
-import { healthyStep } from '../../domain/actions/checklists/rolling-restart';
-import { startRiskOf } from '../../domain/actions/checklists/start-risk';
-import { leadersStep } from '../../domain/actions/checklists/steps';
-import { isHeldBy, type StopGrant } from '../../domain/actions/checklists/stop-grant';
-import { stopImpactOf, type StopImpact } from '../../domain/actions/checklists/stop-impact';
+import { planLeadersOff, stepsOfPlan } from '../../domain/actions/leaders/leaders';
+import { consumerBlockers } from '../../domain/actions/maintenance/blockers';
+import { isPictureCurrent } from '../../domain/actions/maintenance/current-picture';
+import { recoveryBlockers } from '../../domain/actions/maintenance/recovery';
+import { healthyStep } from '../../domain/actions/maintenance/rolling-restart';
+import { startRiskOf } from '../../domain/actions/maintenance/start-risk';
+import { leadersStep } from '../../domain/actions/maintenance/steps';
+import { isHeldBy, type StopGrant } from '../../domain/actions/maintenance/stop-grant';
+import { stopImpactOf, type StopImpact } from '../../domain/actions/maintenance/stop-impact';
 import { evacuationClusterOf, type EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
 import { leaderOf, peersOf } from '../../domain/actions/preconditions/group';
 import { compare } from '../../domain/base/count';
@@ -144,7 +144,7 @@ export function describeStop(
       `Consumers that stop with ${server}`,
       consumers.map(({ stream, name }) => `${pathOf(scene, stream)}/${name}`),
     ),
-    ...(stopsMeta ? [t('checks:impact.meta', { server })] : []),
+    ...(stopsMeta ? [t('maintenance:impact.meta', { server })] : []),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { freshRound } from '../../commands/fresh-round';
 import type { OpName, Ops } from '../../contract/contract';
-import type { StopGrant } from '../../domain/actions/checklists/stop-grant';
-import { assetsOf, type StopImpact } from '../../domain/actions/checklists/stop-impact';
+import type { StopGrant } from '../../domain/actions/maintenance/stop-grant';
+import { assetsOf, type StopImpact } from '../../domain/actions/maintenance/stop-impact';
 import { localMs, type DurationMs, type LocalMs } from '../../domain/base/time';
 import type { Person } from '../../domain/session/access/roles';
 import { sessionDispatch } from '../../engine/dispatch';
@@ -125,7 +125,7 @@ export class MaintenanceGate {
     const { count, steps, inaccessible } = leadersOn(scene);
     if (inaccessible.length > 0 && !request.acceptElections) {
       const names = inaccessible.map((id) => scene.view.model.accounts.get(id)?.name ?? id);
-      const problem = this.t('checks:leaders.noAccess', { accounts: nameList(this.t, names, names.length) });
+      const problem = this.t('maintenance:leaders.noAccess', { accounts: nameList(this.t, names, names.length) });
       return err(refused(problem, `Give the service an --account-context. ${orElections}`));
     }
     const turn = this.#takeTurn(request);
@@ -158,7 +158,7 @@ export class MaintenanceGate {
     const change = await this.#ask(person, 'takeStopGrant', { server, holder, until });
     if (change !== 'done') return change === 'taken' ? waiting('Another maintenance has just begun.') : notStored;
     this.#turn = null;
-    const mute = { reason: this.t('checks:mute.reason'), until, assets: assetsOf(impact) };
+    const mute = { reason: this.t('maintenance:mute.reason'), until, assets: assetsOf(impact) };
     const isMuted = (await this.#ask(person, 'triage', { server, mute })) !== undefined;
     const reasons = [
       ...describeStop(this.t, scene, impact),

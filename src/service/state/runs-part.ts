@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { bulkCommand } from '../../domain/actions/balance/bulk';
+import { bulkCommand } from '../../domain/actions/bulk/bulk';
 import { accountId } from '../../domain/base/ids';
 import { isBulk, phaseOfRun, type RunDriver, type RunStep, type RunTask } from '../../domain/runs/run';
 import type { SessionHistory } from '../../engine/modules/history/module';

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import type { Ops } from '../../contract/contract';
-import type { SequenceStepState } from '../../domain/actions/balance/run-steps';
+import type { SequenceStepState } from '../../domain/actions/steps/run-steps';
 import type { Outcome } from '../../domain/actions/commands/command';
 import { phaseOfRun } from '../../domain/runs/run';
 import { err, ok, type Result } from '../../lib/result';

@@ -4,7 +4,7 @@ import { request } from '../../../scripts/cluster/request.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
 import type { ClusterRow } from '../../contract/features/cluster';
-import type { SequencePort } from '../../domain/actions/balance/run-steps';
+import type { SequencePort } from '../../domain/actions/steps/run-steps';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';
 import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
 import { accountId, serverName, type ServerName } from '../../domain/base/ids';

@@ -7,7 +7,6 @@ import backup from './en/backup';
 import bucketList from './en/bucket-list';
 import buckets from './en/buckets';
 import bulk from './en/bulk';
-import checks from './en/checks';
 import client from './en/client';
 import clients from './en/clients';
 import consumer from './en/consumer';
@@ -29,6 +28,7 @@ import incidents from './en/incidents';
 import lag from './en/lag';
 import leaders from './en/leaders';
 import levels from './en/levels';
+import maintenance from './en/maintenance';
 import messages from './en/messages';
 import meta from './en/meta';
 import moves from './en/moves';
@@ -39,6 +39,7 @@ import placement from './en/placement';
 import report from './en/report';
 import runs from './en/runs';
 import servers from './en/servers';
+import spread from './en/spread';
 import streams from './en/streams';
 import topology from './en/topology';
 import trends from './en/trends';
@@ -56,7 +57,6 @@ export const pageMessages = {
   activity,
   audit,
   backup,
-  checks,
   'bucket-list': bucketList,
   buckets,
   bulk,
@@ -83,7 +83,9 @@ export const pageMessages = {
   levels,
   messages,
   meta,
+  maintenance,
   moves,
+  spread,
   replace,
   overview,
   palette,

@@ -1,7 +1,7 @@
 import { approximate, type Count } from '../../domain/base/count';
 import type { AccountId } from '../../domain/base/ids';
 import { newestFirst, type PastIncident } from '../../domain/cluster/diagnosis/finding-record';
-import type { Readiness } from '../../domain/cluster/diagnosis/readiness/readiness';
+import type { Readiness } from '../../domain/cluster/diagnosis/report/readiness';
 import { isOutage } from '../../domain/cluster/incidents/incident';
 import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { conditionOf } from '../../domain/cluster/model/health';

@@ -1,4 +1,4 @@
-import { itemStates } from '../../domain/cluster/diagnosis/readiness/readiness';
+import { itemStates } from '../../domain/cluster/diagnosis/report/readiness';
 import { literal } from '../literal';
 import { currentLanguage, formatList, joinFacts, joinSentences, withLabel } from '../locale';
 import type { Translate } from '../translator';

@@ -1,6 +1,6 @@
 import { compareSeverity, severities, type Finding } from '../../domain/cluster/diagnosis/finding';
-import type { SetupFlaw } from '../../domain/cluster/diagnosis/readiness/flaws';
-import { itemStates, type Readiness } from '../../domain/cluster/diagnosis/readiness/readiness';
+import type { SetupFlaw } from '../../domain/cluster/diagnosis/report/flaws';
+import { itemStates, type Readiness } from '../../domain/cluster/diagnosis/report/readiness';
 import { describeFinding } from '../findings/finding-text';
 import { formatAge, formatDuration } from '../format';
 import { formatList, joinSentences, withLabel } from '../locale';

@@ -4,7 +4,7 @@ import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import type { ClusterModel, ServerModel } from '../../cluster/model/cluster-model';
 import { emptyComparison, type ConfigComparison } from '../../config/schema/compare-config';
-import { planSpread } from '../balance/spread';
+import { planSpread } from '../spread/spread';
 import { defaultMaxAge } from '../commands/action';
 import type { Command } from '../commands/command';
 import type { PreflightResult } from '../commands/preflight';

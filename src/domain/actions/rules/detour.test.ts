@@ -4,7 +4,7 @@ import { modelOf } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import type { ReportedStreamConfig } from '../../replies/jsz';
-import { planSpread } from '../balance/spread';
+import { planSpread } from '../spread/spread';
 import { defaultMaxAge } from '../commands/action';
 import type { Command } from '../commands/command';
 import { evacuationClusterOf } from '../evacuation/evacuation';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
 import { Replay } from '../../../testing/replay';
-import { rollingRestart } from '../../actions/checklists/rolling-restart';
+import { rollingRestart } from '../../actions/maintenance/rolling-restart';
 import { evacuationClusterOf } from '../../actions/evacuation/evacuation';
 import { successors } from '../../actions/preconditions/group';
 import { domainName, serverName } from '../../base/ids';

@@ -1,5 +1,6 @@
 import { ComparisonsModule } from '../comparisons/module';
-import type { CommandDeps, Commands } from '../../../commands/deps';
+import type { Commands } from '../../../commands/create-commands';
+import type { CommandDeps } from '../../../commands/deps';
 import type { ActingTenant, ConfirmedPlan, Outcome } from '../../../domain/actions/commands/command';
 import type { OpError } from '../../../domain/session/access/errors';
 import { levelOf } from '../../../domain/session/access/levels';

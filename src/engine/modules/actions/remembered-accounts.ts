@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { Commands } from '../../../commands/deps';
+import type { Commands } from '../../../commands/create-commands';
 import { accountId, type AccountId } from '../../../domain/base/ids';
 import type { DurationMs } from '../../../domain/base/time';
 import type { AccountSignIn } from '../../../domain/session/access/identity';

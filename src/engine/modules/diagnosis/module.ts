@@ -15,7 +15,7 @@ import {
 import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
 import { canBeIntended, intentId, intentsCovering } from '../../../domain/cluster/diagnosis/intent';
 import { isOver, mutedServersOf } from '../../../domain/cluster/diagnosis/planned-stop';
-import type { ReadinessInput } from '../../../domain/cluster/diagnosis/readiness/readiness';
+import type { ReadinessInput } from '../../../domain/cluster/diagnosis/report/readiness';
 import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import { createRules } from '../../../domain/cluster/diagnosis/rules';
 import { serverDownId } from '../../../domain/cluster/diagnosis/subjects';

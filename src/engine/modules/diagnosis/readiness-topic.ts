@@ -4,12 +4,12 @@ import {
   anonymousListeners,
   hasOtherSignIn,
   type AnonymousAttempt,
-} from '../../../domain/cluster/diagnosis/readiness/flaws';
+} from '../../../domain/cluster/diagnosis/report/flaws';
 import {
   assessReadiness,
   type Readiness,
   type ReadinessInput,
-} from '../../../domain/cluster/diagnosis/readiness/readiness';
+} from '../../../domain/cluster/diagnosis/report/readiness';
 import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { levelOf } from '../../../domain/session/access/levels';

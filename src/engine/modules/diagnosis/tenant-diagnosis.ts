@@ -4,7 +4,7 @@ import type { AccountSources } from '../../../domain/cluster/diagnosis/accounts/
 import { Diagnosis } from '../../../domain/cluster/diagnosis/diagnosis';
 import { countProblems, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
-import type { ReadinessInput } from '../../../domain/cluster/diagnosis/readiness/readiness';
+import type { ReadinessInput } from '../../../domain/cluster/diagnosis/report/readiness';
 import type { FailureAdvisory, RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rules';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';

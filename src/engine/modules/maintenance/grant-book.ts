@@ -1,6 +1,6 @@
 import type { GrantChange } from '../../../contract/features/runs';
-import { hasLapsed } from '../../../domain/actions/checklists/recovery';
-import { isHeldBy, readStopGrant, type StopGrant } from '../../../domain/actions/checklists/stop-grant';
+import { hasLapsed } from '../../../domain/actions/maintenance/recovery';
+import { isHeldBy, readStopGrant, type StopGrant } from '../../../domain/actions/maintenance/stop-grant';
 import { keepMapIdentity } from '../../../domain/base/equality';
 import type { DurationMs } from '../../../domain/base/time';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';

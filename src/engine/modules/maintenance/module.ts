@@ -1,5 +1,5 @@
 import type { GrantChange } from '../../../contract/features/runs';
-import { pageHolder, type StopGrant } from '../../../domain/actions/checklists/stop-grant';
+import { pageHolder, type StopGrant } from '../../../domain/actions/maintenance/stop-grant';
 import { serverName } from '../../../domain/base/ids';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { phaseOfRun, type RunTask } from '../../../domain/runs/run';

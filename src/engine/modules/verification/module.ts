@@ -17,7 +17,7 @@ import { atMostOne, noRows, type TopicRows } from '../../session/engine-view';
 import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '../../session/module';
 import { ActionsModule, type Asker } from '../actions/module';
 import { RunsModule } from '../runs/module';
-import { maxActiveRuns } from '../sequences/module';
+import { maxActiveRuns } from '../steps/module';
 import { ComparisonsModule } from '../comparisons/module';
 import { stepDownsOf } from './step-down';
 

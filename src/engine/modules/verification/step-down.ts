@@ -4,7 +4,7 @@ import { preferredSince } from '../../../domain/actions/preconditions/min-versio
 import type { ServerName, StreamKey } from '../../../domain/base/ids';
 import type { ModuleContext } from '../../session/module';
 import type { Asker } from '../actions/module';
-import { Sequence } from '../sequences/sequence';
+import { Sequence } from '../steps/sequence';
 
 /** Each is an ordinary action, with its checks and its audit entry. */
 export function stepDownsOf(context: ModuleContext, asker: Asker, stream: StreamKey) {

@@ -1,0 +1,65 @@
+import type { RunStart } from '../../../contract/features/runs';
+import type { QueryingPage } from '../../../domain/account/queries/querying-page';
+import { bulkCommand } from '../../../domain/actions/bulk/bulk';
+import type { AnyStep } from '../../../domain/actions/steps/run-steps';
+import { streamPlace } from '../../../domain/base/ids';
+import { phaseOfRun, type RunHead } from '../../../domain/runs/run';
+import type { OpError } from '../../../domain/session/access/errors';
+import { err, ok, type Result } from '../../../lib/result';
+import { notAvailable, type OpHandlers } from '../../serving/op-server';
+import type { EngineModule, ModuleContext } from '../../session/module';
+import { ActionsModule, type Asker } from '../actions/module';
+import { RunsModule } from '../runs/module';
+import { Sequence } from './sequence';
+
+/** Of the provider, and of the tenants of each account. */
+export const maxActiveRuns = 10;
+
+/** Bulk actions and moves of leaders or replicas: confirmed actions that run one after another. */
+export class StepsModule implements EngineModule {
+  constructor(private readonly context: ModuleContext) {}
+
+  readonly operations: Partial<OpHandlers> = {
+    startBulk: ({ action, streams, resumes }, { page }) => {
+      const steps = streams.map(({ stream, ...confirmed }) => ({ command: bulkCommand(action, stream), ...confirmed }));
+      const [account = null, other] = new Set(streams.map(({ stream }) => streamPlace(stream).account));
+      return this.#start({ task: action, account: other === undefined ? account : null }, steps, page, resumes);
+    },
+    spreadReplicas: ({ moves }, { page }) => {
+      const steps = moves.map((move) => ({ command: { kind: 'streamMove', ...move } as const }));
+      return this.#start({ task: { kind: 'spread' }, account: null }, steps, page, null);
+    },
+    moveLeaders: ({ server, steps }, { page }) =>
+      this.#start({ task: { kind: 'leaders', server }, account: null }, steps, page, null),
+  };
+
+  async #start(
+    { task, account }: Pick<RunHead, 'task' | 'account'>,
+    steps: readonly AnyStep[],
+    page: QueryingPage,
+    resumes: string | null,
+  ): Promise<Result<RunStart, OpError>> {
+    const { modules, clock, onChange } = this.context;
+    if ((await modules.get(ActionsModule).commands()) === null) return notAvailable;
+    const runs = modules.get(RunsModule);
+    const asker: Asker = page.service ?? {};
+    const { person = null, tenant } = asker;
+    const head = {
+      task,
+      account: tenant?.account ?? account,
+      person,
+      byTenant: tenant !== undefined,
+      startedAt: clock.now(),
+    };
+    const siblings = runs.siblingsOf(head);
+    const resumable = tenant ? siblings : [...runs.rows.values()];
+    const earlier = resumable.find((run) => run.id === resumes && run.task.kind === task.kind) ?? runs.find(task);
+    if (earlier && (earlier.state === 'replaced' || phaseOfRun(earlier) === 'active')) return ok(err('taken'));
+    if (siblings.filter((run) => phaseOfRun(run) === 'active').length >= maxActiveRuns) return ok(err('tooMany'));
+    runs.replace(earlier?.id);
+    const sequence = new Sequence(this.context, asker, steps);
+    const id = runs.add(head, sequence);
+    sequence.run(steps).catch(this.context.onError).finally(onChange);
+    return ok(ok(id));
+  }
+}

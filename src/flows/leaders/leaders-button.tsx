@@ -1,0 +1,39 @@
+import { lazy, Suspense, useState } from 'react';
+import type { ServerName } from '../../domain/base/ids';
+import { Button } from '../../ui/button';
+import { useTranslation } from '../../ui/translate';
+
+const LeadersDialog = lazy(async () => ({ default: (await import('./leaders-dialog')).LeadersDialog }));
+
+export interface LeadersButtonProps {
+  /** The server to move leaders off; `null` moves them to the servers with the fewest. */
+  readonly away: ServerName | null;
+  /** `false` hides the button. An open dialog stays open so that its outcome can be read. */
+  readonly offered?: boolean;
+  readonly onOpen?: () => void;
+}
+
+/** Moves leaders off a server, or to the servers with the fewest. */
+export function LeadersButton({ away, offered = true, onOpen }: LeadersButtonProps) {
+  const { t } = useTranslation();
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      {offered && (
+        <Button
+          onClick={() => {
+            onOpen?.();
+            setOpen(true);
+          }}
+        >
+          {t(away === null ? 'leaders:balance' : 'leaders:away')}
+        </Button>
+      )}
+      {isOpen && (
+        <Suspense>
+          <LeadersDialog away={away} onClose={() => setOpen(false)} />
+        </Suspense>
+      )}
+    </>
+  );
+}

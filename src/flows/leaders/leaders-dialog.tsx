@@ -1,0 +1,162 @@
+import { MissingAccess } from '../access/missing-access';
+import type { LeaderLoad, LeaderPlan } from '../../domain/actions/leaders/leaders';
+import type { ServerName } from '../../domain/base/ids';
+import { formatCount, formatRateParts, joinValueAndUnit } from '../../text/format';
+import { literal } from '../../text/literal';
+import { joinFacts } from '../../text/locale';
+import { Button } from '../../ui/button';
+import { Dialog } from '../../ui/dialog';
+import { Notice } from '../../ui/notice';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+import { Name } from '../../widgets/name';
+import { GuardedButton } from '../guard/guarded-button';
+import { LeaderStepRow } from './leader-step-row';
+import { RunNotice } from '../run-notice';
+import { useLeaderPlan } from './use-leader-plan';
+import { useLeaderRun, type ConfirmedRun } from './use-leader-run';
+
+export interface LeadersDialogProps {
+  /** The server to move all leaders off; `null` to balance. */
+  readonly away: ServerName | null;
+  readonly onClose: () => void;
+}
+
+/** Shows the whole plan, then runs the step-downs one at a time until the first problem. */
+export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
+  const { t } = useTranslation();
+  const { loaded, plan, steps, metaLeads, unread, steers, inaccessible } = useLeaderPlan(away);
+  const { agreed, start, stop } = useLeaderRun();
+  const shown = agreed ?? { plan, steps, states: [], ended: false };
+  const isTooOld = away === null && !steers;
+  const lacksAccess = !isTooOld && inaccessible.length > 0;
+  const refused = describeRefusal();
+
+  function describeRefusal(): string | null {
+    if (!loaded) return t('actions:planning');
+    if (isTooOld) return t('leaders:tooOld');
+    if (steps.length > 0) return null;
+    return t(lacksAccess ? 'access:needed' : 'leaders:nothing');
+  }
+
+  return (
+    <Dialog
+      place="drawer"
+      title={t(away === null ? 'leaders:balanceTitle' : 'leaders:awayTitle', {
+        server: literal(away ?? ''),
+      })}
+      closeLabel={t('actions:close')}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onClick={onClose}>{t(agreed === null ? 'actions:cancel' : 'actions:close')}</Button>
+          {agreed === null && (
+            <GuardedButton
+              look="primary"
+              refused={refused ?? undefined}
+              question={() => ({ action: 'balanceLeaders', summary: t('guard:leaders', { count: steps.length }) })}
+              onConfirm={() => void start(away, { plan, steps })}
+            >
+              {t('leaders:start', { count: steps.length })}
+            </GuardedButton>
+          )}
+          {agreed !== null && !agreed.ended && <Button onClick={stop}>{t('leaders:stop')}</Button>}
+        </>
+      }
+    >
+      {loaded ? (
+        <div
+          className="flex flex-col gap-4"
+          data-testid="leader-plan"
+          data-state={stateOf(agreed)}
+          data-unread={unread}
+        >
+          <p>{t(away === null ? 'leaders:balanceLead' : 'leaders:awayLead')}</p>
+          {lacksAccess && agreed === null && <MissingAccess accounts={inaccessible} />}
+          {refused !== null && !lacksAccess && agreed === null && <Notice tone="ok" title={refused} />}
+          <RunNotice run={agreed} />
+          {agreed?.ended === true && !agreed.trouble && <Ended agreed={agreed} />}
+          <ul className="flex flex-col">
+            {shown.steps.map((step, index) => (
+              <LeaderStepRow
+                key={JSON.stringify(step.command)}
+                step={step}
+                move={shown.plan.moves[index] ?? null}
+                steers={steers}
+                state={shown.states[index] ?? { kind: 'waiting' }}
+              />
+            ))}
+          </ul>
+          {unread > 0 && agreed === null && (
+            <p role="status" className="text-text-2">
+              {t('leaders:unread', { count: unread })}
+            </p>
+          )}
+          {shown.plan.staying.length > 0 && (
+            <p className="text-text-2">{t('leaders:staying', { count: shown.plan.staying.length })}</p>
+          )}
+          {shown.plan.stayingConsumers > 0 && (
+            <p className="text-text-2">{t('leaders:stayingConsumers', { count: shown.plan.stayingConsumers })}</p>
+          )}
+          {metaLeads && agreed === null && <p className="text-text-2">{t('leaders:meta')}</p>}
+          {shown.plan.moves.length > 0 && steers && <Loads plan={shown.plan} />}
+        </div>
+      ) : (
+        <Skeleton label={t('actions:planning')} lines={6} />
+      )}
+    </Dialog>
+  );
+}
+
+function stateOf(agreed: ConfirmedRun | null): string {
+  if (agreed === null) return 'plan';
+  if (!agreed.ended) return 'running';
+  return agreed.trouble || agreed.states.some(({ kind }) => kind === 'stopped') ? 'stopped' : 'done';
+}
+
+function Ended({ agreed }: { readonly agreed: ConfirmedRun }) {
+  const { t } = useTranslation();
+  const isStopped = agreed.states.some(({ kind }) => kind === 'stopped');
+  const count = agreed.states.filter(({ kind }) => kind === 'verified').length;
+  return (
+    <Notice
+      tone={isStopped ? 'warn' : 'ok'}
+      title={t(isStopped ? 'leaders:stopped' : 'leaders:done', { count, of: agreed.steps.length })}
+      announce
+    />
+  );
+}
+
+/** Shows each server's leader load before and after: streams, consumers and write rate. */
+function Loads({ plan }: { readonly plan: LeaderPlan }) {
+  const { t } = useTranslation();
+  const text = (load: LeaderLoad | undefined) =>
+    joinFacts([
+      formatCount(load?.streams ?? null),
+      formatCount(load?.consumers ?? null),
+      joinValueAndUnit(formatRateParts(load?.rate ?? null)),
+    ]);
+  return (
+    <table className="w-full">
+      <caption className="type-label pb-1 text-left text-text-3">{t('leaders:loads')}</caption>
+      <thead>
+        <tr className="type-label text-left text-text-3">
+          <th className="font-normal">{t('actions:targetServer')}</th>
+          <th className="text-right font-normal">{t('leaders:before')}</th>
+          <th className="text-right font-normal">{t('leaders:after')}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {[...plan.before].map(([name, before]) => (
+          <tr key={name} className="border-t border-line">
+            <td className="py-1">
+              <Name text={name} />
+            </td>
+            <td className="type-mono text-right text-text-2">{text(before)}</td>
+            <td className="type-mono text-right">{text(plan.after.get(name))}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,147 @@
+import { useMemo, useState } from 'react';
+import { secondFailures, type StopImpact } from '../../domain/actions/maintenance/stop-impact';
+import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { isInService } from '../../domain/cluster/model/presence';
+import { useClusterKey } from '../../state/use-page-search';
+import { formatBytes, formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatList, joinFacts } from '../../text/locale';
+import { paths } from '../../text/paths';
+import { Button } from '../../ui/button';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+import { AccountPrefix } from '../../widgets/account-prefix';
+import { Name } from '../../widgets/name';
+import { Status } from '../../widgets/status';
+import { CommandButton } from '../command-button';
+import type { MaintenanceState } from './use-maintenance';
+
+const maxAssetsShown = 20;
+const maxFailuresShown = 8;
+const row = 'flex min-h-9 flex-wrap items-center gap-x-4 gap-y-1 border-t border-line px-3 py-1 first:border-t-0';
+
+interface StoppingAssetsProps {
+  readonly state: MaintenanceState;
+  readonly server: ServerModel;
+  readonly impact: StopImpact;
+}
+
+/** Names what stops with the server, and what has been moved from this page to avoid that. */
+export function StoppingAssets({ state: { moved: asked, onMoveSent }, server, impact }: StoppingAssetsProps) {
+  const { t } = useTranslation();
+  const key = useClusterKey();
+  const [limit, setLimit] = useState(maxAssetsShown);
+  const name = { server: literal(server.name) };
+  const moved = asked.filter(
+    (one) => !impact.streams.includes(one) && !impact.consumers.some(({ stream }) => stream === one.key),
+  );
+  const streams = [...moved, ...impact.streams];
+  const count = streams.length + impact.consumers.length;
+  if (count === 0) return null;
+  const unavailable = <Status mark="warn" word={t('maintenance:impact.unavailable', name)} />;
+  const movedStatus = ({ replicas }: StreamModel) => {
+    const servers = replicas.flatMap((replica) => replica.server ?? []);
+    if (servers.includes(server.name)) return <Status mark="busy" word={t('maintenance:state.busy')} />;
+    return <Status mark="ok" word={t('maintenance:impact.moved', { servers: formatList(servers.map(literal)) })} />;
+  };
+  const moveButton = (stream: StreamKey, label: string) => (
+    <CommandButton
+      command={isInService(server.presence) ? { kind: 'streamMove', stream, from: server.name } : null}
+      name={streamPlace(stream).name}
+      size="small"
+      label={label}
+      onSent={() => onMoveSent(stream)}
+    />
+  );
+  return (
+    <Panel
+      title={t('maintenance:impact.title', name)}
+      padding="none"
+      right={count > limit && <Button onClick={() => setLimit(count)}>{t('maintenance:impact.all', { count })}</Button>}
+    >
+      <ul>
+        {streams.slice(0, limit).map((stream) => (
+          <li
+            key={stream.key}
+            data-testid="stopping-asset"
+            data-name={stream.name}
+            data-state={moved.includes(stream) ? 'moved' : 'stops'}
+            className={row}
+          >
+            <a href={paths.stream(key, stream)} className="min-w-32 flex-auto py-0.5 hover:underline">
+              <AccountPrefix name={stream.accountName} />
+              <Name text={stream.name} className="type-strong" />
+            </a>
+            <span className="text-text-2">
+              {joinFacts([
+                `R${String(stream.replicas.length)}`,
+                t('maintenance:impact.messages', { messages: formatCount(stream.state?.messages ?? null) }),
+                formatBytes(stream.state?.bytes ?? null),
+              ])}
+            </span>
+            {moved.includes(stream) ? movedStatus(stream) : unavailable}
+            {!moved.includes(stream) && moveButton(stream.key, t('maintenance:impact.move'))}
+          </li>
+        ))}
+        {impact.consumers.slice(0, Math.max(0, limit - streams.length)).map((consumer) => (
+          <li
+            key={consumer.key}
+            data-testid="stopping-asset"
+            data-name={consumer.name}
+            data-state="stops"
+            className={row}
+          >
+            <a
+              href={paths.consumer(key, streamPlace(consumer.stream), consumer.name)}
+              className="min-w-32 flex-auto py-0.5 hover:underline"
+            >
+              <Name text={streamPlace(consumer.stream).name} className="text-text-2" /> /{' '}
+              <Name text={consumer.name} className="type-strong" />
+            </a>
+            <span className="text-text-2">
+              {t('maintenance:impact.consumer', { replicas: consumer.replicas.length })}
+            </span>
+            {unavailable}
+            {moveButton(consumer.stream, t('maintenance:impact.moveWithStream'))}
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  );
+}
+
+export function SecondFailures({
+  cluster,
+  server,
+}: {
+  readonly cluster: EvacuationCluster;
+  readonly server: ServerModel;
+}) {
+  const { t } = useTranslation();
+  const key = useClusterKey();
+  const failures = useMemo(() => secondFailures(cluster, server), [cluster, server]);
+  if (failures.length === 0) return null;
+  return (
+    <Panel
+      title={t('maintenance:second.title')}
+      padding="none"
+      {...(failures.length > maxFailuresShown
+        ? { meta: t('maintenance:second.worst', { shown: maxFailuresShown }) }
+        : {})}
+    >
+      <ul className="grid grid-cols-[repeat(auto-fit,minmax(11rem,1fr))]">
+        {failures.slice(0, maxFailuresShown).map(({ server: other, streams, stopsMeta }) => (
+          <li key={other}>
+            <a href={paths.whatIf(key, [server.name, other])} className="block px-3 py-2.5 hover:bg-raised">
+              <Name text={other} among="server" className="text-text-2" />
+              <span className="type-strong block">{t('maintenance:second.streams', { count: streams })}</span>
+              {stopsMeta && <span className="text-warn-ink">{t('maintenance:second.meta')}</span>}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  );
+}

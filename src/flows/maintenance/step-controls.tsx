@@ -1,0 +1,144 @@
+import { useState } from 'react';
+import { isSameTask, phaseOfRun } from '../../domain/runs/run';
+import { controlRun, useRuns } from '../../state/actions/use-runs';
+import { useEngine } from '../../state/engine/engine-context';
+import { Button } from '../../ui/button';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { MissingAccess } from '../access/missing-access';
+import { CommandButton } from '../command-button';
+import { ServerEvacuation } from '../evacuation/evacuation-button';
+import { GuardedButton } from '../guard/guarded-button';
+import { LeaderStepRow } from '../leaders/leader-step-row';
+import { LeadersButton } from '../leaders/leaders-button';
+import { RunNotice } from '../run-notice';
+import { useLeaderPlan, type LeaderSteps } from '../leaders/use-leader-plan';
+import { useLeaderRun } from '../leaders/use-leader-run';
+import { CancelGrant } from './cancel-grant';
+import type { MaintenanceState } from './use-maintenance';
+import { useStepsInProgress } from './use-steps-in-progress';
+
+/** The current step's buttons. Those with a dialog stay mounted, so that it can show its outcome. */
+export function StepControls({ state }: { readonly state: MaintenanceState }) {
+  const { t } = useTranslation();
+  const { current, server, impact, balance, inaccessible } = state;
+  const away = useLeaderPlan(server?.name ?? null);
+  const { agreed, start } = useLeaderRun();
+  const engine = useEngine();
+  const [isUnstored, setUnstored] = useState(false);
+  const other = current?.id === 'ready' ? current.blockers.find((one) => one.kind === 'granted') : undefined;
+  // Also one that was started before a reload, or by a colleague.
+  const task = { kind: 'leaders', server: current?.id === 'balance' ? null : (server?.name ?? null) } as const;
+  const moving = useRuns().find((run) => phaseOfRun(run) === 'active' && isSameTask(run.task, task));
+  const isBlocked = current?.state === 'blocked';
+  const { isInProgress, carryOut } = useStepsInProgress(isBlocked ? null : (current?.id ?? null));
+  const id = isInProgress || moving || current?.state === 'unknown' ? null : current?.id;
+  const states = agreed?.states ?? [];
+  // The last says why the run has stopped.
+  const failed = states.findLastIndex(({ kind }) => kind === 'stopped');
+  const failure = (id === 'leaders' || id === 'balance') && agreed?.steps[failed];
+  const button = (label: string, { steps }: LeaderSteps, onConfirm: () => void) => (
+    <GuardedButton
+      look="primary"
+      question={() => ({ action: 'balanceLeaders', summary: t('guard:leaders', { count: steps.length }) })}
+      onConfirm={onConfirm}
+    >
+      {label}
+    </GuardedButton>
+  );
+  const prepare = () =>
+    carryOut(['impact', 'leaders'], async () => {
+      const change = await state.prepare();
+      setUnstored(change === 'notStored');
+      return change === 'done' && start(server?.name ?? null, away);
+    });
+  const moveLeaders = () =>
+    carryOut(['leaders'], () => {
+      state.begin();
+      return start(server?.name ?? null, away);
+    });
+  const balanceLeaders = () =>
+    carryOut(['balance'], async () => {
+      const isComplete = await start(null, balance);
+      if (isComplete) state.onBalanced(balance.steps.length);
+      return isComplete;
+    });
+  const count = away.steps.length;
+  const stops = impact === null ? 0 : impact.streams.length + impact.consumers.length;
+  return (
+    <>
+      {isUnstored && <Notice tone="warn" title={t('maintenance:grant.notStored')} announce />}
+      {other && <CancelGrant grant={other.grant} />}
+      {agreed?.trouble && <RunNotice run={agreed} />}
+      {failure && (
+        <ul className="max-w-2xl">
+          <LeaderStepRow
+            step={failure}
+            move={agreed.plan.moves[failed] ?? null}
+            steers={away.steers}
+            state={states[failed] ?? { kind: 'waiting' }}
+          />
+        </ul>
+      )}
+      {(id === 'impact' || id === 'leaders') && <MissingAccess accounts={inaccessible} />}
+      <div className="flex flex-wrap items-center gap-2 empty:hidden">
+        {id === 'impact' &&
+          button(t(stops > 0 ? 'maintenance:impact.accept' : 'maintenance:impact.start', { count }), away, prepare)}
+        {id === 'leaders' &&
+          !isBlocked &&
+          button(t(failure ? 'maintenance:leaders.retry' : 'leaders:start', { count }), away, moveLeaders)}
+        {id === 'leaders' && isBlocked && (
+          <Button onClick={() => state.passOver(inaccessible)}>{t('maintenance:leaders.passOver')}</Button>
+        )}
+        {id === 'balance' &&
+          button(t('maintenance:balance.start', { count: balance.steps.length }), balance, balanceLeaders)}
+        {id === 'balance' && (
+          <Button onClick={() => state.onBalanced('skipped')}>{t('maintenance:balance.skip')}</Button>
+        )}
+        {id === 'stop' && current?.state === 'open' && state.mute !== null && state.mute.kind !== 'on' && (
+          <Button onClick={() => void state.prepare()}>{t('maintenance:mute.retry')}</Button>
+        )}
+        {moving && (
+          <>
+            <span role="status">
+              {t('maintenance:leaders.progress', { done: moving.progress.done, of: moving.progress.of })}
+            </span>
+            <Button onClick={() => void controlRun(engine, moving, 'cancel')}>{t('leaders:stop')}</Button>
+          </>
+        )}
+        {server !== null && (
+          <>
+            <LeadersButton
+              away={server.name}
+              offered={(id === 'impact' || id === 'leaders') && count > 0}
+              onOpen={state.begin}
+            />
+            <ServerEvacuation server={server} offered={id === 'copies'} onOpen={state.begin} />
+            <CommandButton
+              command={id === 'meta' ? { kind: 'metaStepDown', domain: server.domain, preferred: null } : null}
+              name={server.domain}
+            />
+            <RemoveButton server={server} offered={id === 'remove'} onSent={state.begin} />
+          </>
+        )}
+      </div>
+    </>
+  );
+}
+
+interface RemoveButtonProps {
+  readonly server: NonNullable<MaintenanceState['server']>;
+  readonly offered: boolean;
+  readonly onSent: () => void;
+}
+
+function RemoveButton({ server: { name, domain }, offered, onSent }: RemoveButtonProps) {
+  const target = { kind: 'server', name } as const;
+  return (
+    <CommandButton
+      command={offered ? { kind: 'serverRemove', domain, target, givenUp: { streams: 0, accounts: [] } } : null}
+      name={domain}
+      onSent={onSent}
+    />
+  );
+}

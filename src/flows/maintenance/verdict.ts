@@ -1,0 +1,99 @@
+import type { StopImpact } from '../../domain/actions/maintenance/stop-impact';
+import { formatDuration } from '../../text/format';
+import { literal } from '../../text/literal';
+import type { Tone } from '../../ui/tone';
+import type { Translate } from '../../ui/translate';
+import { nameList } from '../../text/name-list';
+import { describeChecklistStep, stepTone, type StepContext } from './checklist-step-text';
+import type { MaintenanceState } from './use-maintenance';
+
+type VerdictKind =
+  | ('unknown' | 'wait' | 'prepare' | 'safe' | 'stopping' | 'down')
+  | ('syncing' | 'balance' | 'ended' | 'removed' | 'absent');
+
+interface MaintenanceVerdict {
+  readonly kind: VerdictKind;
+  readonly tone: Tone;
+  readonly sentences: readonly string[];
+}
+
+const maxNamesShown = 4;
+
+/** `safe` only while the cluster shows that every step before the stop is done or may be skipped. */
+export function verdictOf(t: Translate, state: MaintenanceState, context: StepContext): MaintenanceVerdict {
+  const { current: step, choices, server, impact, cluster } = state;
+  const name = { server: literal(context.server ?? '') };
+  if (step === null && choices.mode === 'remove')
+    return { kind: 'removed', tone: 'ok', sentences: [t('maintenance:removed')] };
+  if (step === null)
+    return { kind: 'ended', tone: 'ok', sentences: [t('maintenance:whole.done'), ...remarks(t, state, name)] };
+  if (server === null && choices.server !== null && choices.mode !== 'remove' && cluster.link === 'live')
+    return { kind: 'absent', tone: 'unknown', sentences: [t('maintenance:absent', name)] };
+  const sentences = describeChecklistStep(t, step, context);
+  const plain = (kind: VerdictKind) => ({ kind, tone: stepTone[step.state], sentences });
+  if (step.state === 'unknown') return plain('unknown');
+  const stops = impact === null ? [] : describeStopImpact(t, impact, name);
+  const noAccess = describeMissingAccess(t, state);
+  switch (step.id) {
+    case 'ready':
+      return plain('wait');
+    case 'impact':
+      return {
+        ...plain('prepare'),
+        sentences: [
+          ...stops,
+          ...noAccess,
+          t(noAccess.length > 0 ? 'maintenance:impact.prepareRest' : 'maintenance:impact.prepare', {
+            ...name,
+            period: formatDuration(state.mutePeriod),
+          }),
+        ],
+      };
+    case 'leaders':
+      return { ...plain(step.state === 'blocked' ? 'wait' : 'prepare'), sentences: [...noAccess, ...sentences] };
+    case 'copies':
+    case 'meta':
+      return plain('prepare');
+    case 'stop': {
+      if (step.state !== 'open') return plain('stopping');
+      const staying = state.steps.flatMap((one) =>
+        one.id === 'leaders' ? describeChecklistStep(t, one, context) : [],
+      );
+      return { kind: 'safe', tone: 'ok', sentences: [...stops, ...staying] };
+    }
+    case 'start':
+    case 'remove':
+      return plain('down');
+    case 'whole':
+      return plain('syncing');
+    case 'balance':
+      return plain('balance');
+  }
+}
+
+function describeMissingAccess(t: Translate, { inaccessible, cluster }: MaintenanceState): readonly string[] {
+  const names = inaccessible.map((account) => cluster.accounts.find(({ id }) => id === account)?.name ?? account);
+  return names.length === 0 ? [] : [t('maintenance:leaders.noAccess', { accounts: nameList(t, names, maxNamesShown) })];
+}
+
+function remarks(t: Translate, { balance, choices, lacksAccess }: MaintenanceState, name: { readonly server: string }) {
+  return [
+    ...(balance.steers ? [] : [t('leaders:tooOld')]),
+    ...(lacksAccess ? [t('maintenance:balance.noAccess')] : []),
+    ...(choices.mode === 'offline' ? [t('maintenance:staysEmpty', name)] : []),
+  ];
+}
+
+function describeStopImpact(
+  t: Translate,
+  { streams, consumers, stopsMeta }: StopImpact,
+  name: { readonly server: string },
+): readonly string[] {
+  const names = [...streams, ...consumers].map((one) => one.name);
+  return [
+    names.length === 0
+      ? t('maintenance:impact.none')
+      : t('maintenance:impact.only', { ...name, names: nameList(t, names, maxNamesShown) }),
+    ...(stopsMeta ? [t('maintenance:impact.meta', name)] : []),
+  ];
+}
