@@ -11,6 +11,11 @@ export const knownMisses = {
     what: 'The longest task while a list of 10,000 streams is watched',
     why: "About twice a minute, Chromium collects the garbage of the page's heap of 35 MiB.",
   },
+  'memory of the service, 10,000 streams': {
+    upTo: { max: 315 },
+    what: 'The resident memory of the service with 10,000 streams',
+    why: 'The peak lies between 282 and 307 MiB. It is highest when the service shares its cores with other work.',
+  },
   'thirty pages publish such messages: the reads of another tenant': {
     upTo: { max: 1000 },
     what: "A tenant's slowest read while thirty pages of another publish large messages",
