@@ -97,6 +97,12 @@ export const guards = {
     exampleOf('rolling-'),
     exampleOf('statefulset-'),
   ],
+  'automation/churn': within('src/domain/cluster/assembly', 'coming-and-going forget name-only-row'),
+  stops: [
+    ...within('src/domain/actions', 'maintenance/stop- maintenance/write-marks preconditions/successor'),
+    ...within('src/domain/cluster', 'model/usable-votes diagnosis/assess diagnosis/bearing'),
+    ...['src/engine/modules/assessment/', 'src/engine/modules/maintenance/', 'src/service/maintenance/'],
+  ],
   'automation/slow-link': within('src/service', 'check/ maintenance/'),
   'automation/check': ['src/service/check/'],
   'questions/steps': [

@@ -158,6 +158,17 @@ export const parts = {
     what: 'The example scripts under traffic; no second grant after a lag, an expiry, a dead script or a killed service',
     ...checks('automation/gate'),
   },
+  'automation/churn': {
+    what: '`conclave check` stays good for ten minutes while a stream is created and deleted every 8 s',
+    ...checks('automation/churn', '--workers=2'),
+    needs: ['newest server and 2.10', 'browser'],
+  },
+  stops: {
+    what: 'Random faults on 2.15 and 2.10: after each "safe to stop" the server is stopped, and all else keeps working',
+    ...checks('checks/stops/', '--workers=4'),
+    needs: ['newest server and 2.10', 'browser'],
+    load: 'busy',
+  },
   'automation/slow-link': {
     what: 'A scripted restart and a check over 300 ms and 1 Mbit/s, with 3,000 consumers',
     ...checks('automation/slow-link'),

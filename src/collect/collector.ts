@@ -244,6 +244,10 @@ export class Collector {
     return this.#topology.once();
   }
 
+  get areLinksDenied(): boolean {
+    return this.#topology.isDenied;
+  }
+
   /** Sets the Raft groups whose log is on screen. Only these are polled. */
   setRaftGroups(groups: readonly WatchedGroup[]): void {
     if (this.#raft.watch(groups) && this.#started) this.#raft.cadence.kick();

@@ -9,12 +9,13 @@ import { planLeadersOff, stepOf } from '../domain/actions/leaders/leaders';
 import { runSteps } from '../domain/actions/steps/run-steps';
 import type { ChecklistStep, ChecklistStepState } from '../domain/actions/maintenance/checklist';
 import { decommissionChecklist } from '../domain/actions/maintenance/decommission';
-import { newestStart, rollingRestart } from '../domain/actions/maintenance/rolling-restart';
+import { newestStart } from '../domain/actions/maintenance/rolling-restart';
 import { leadersStep } from '../domain/actions/maintenance/steps';
 import type { EvacuationCluster } from '../domain/actions/evacuation/evacuation';
 import { domainName, type ServerName } from '../domain/base/ids';
 import { leaderOf, operate, sequencePort } from '../testing/engine/operate';
 import { only } from '../testing/engine/test-page';
+import { rollingRestart } from '../testing/maintenance';
 import { createCommands } from './create-commands';
 
 const hub = domainName('');
@@ -87,7 +88,7 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
   it('a server is restarted, and the next waits until it is back and all replicas are in sync', async () => {
     const { picture } = await looking();
     const since = newestStart(picture(), hub);
-    const list = () => rollingRestart(picture(), hub, since, isReached);
+    const list = () => rollingRestart(picture(), hub, since);
     const state = (id: ChecklistStep['id']) => list().steps.find((one) => one.id === id)?.state;
     // By name: the order of the list changes with the meta leader.
     const stateOfServer = (name: ServerName | null) => list().servers.find(({ server }) => server === name)?.state;
@@ -98,7 +99,7 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
       };
       return waitFor(check, { what: text, timeoutMs: 60_000 });
     };
-    const isWhole = () => state('whole') === 'done' && stateOfServer(list().current) === 'current';
+    const isWhole = () => state('ready') === 'done' && stateOfServer(list().current) === 'current';
     const first = (await until(isWhole, 'that everything is whole')).current!;
     await cluster.stop(first);
     await until(() => list().current === first && state('start') === 'open', 'that it is off');

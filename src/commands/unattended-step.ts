@@ -11,7 +11,10 @@ import type { RunDeps } from './peer-change/peer-changes';
  * streams that can spare one.
  */
 export function withStepChecks({ model }: Pick<PipelineDeps, 'model'>, plan: Plan): Plan {
-  const { command, permit } = plan;
+  const { command, permit, effect } = plan;
+  const mayElectDamaged = effect.kind === 'leaderChanges' && effect.mayElect?.some(({ why }) => why === 'damaged');
+  if (permit.kind === 'allowed' && mayElectDamaged)
+    return { ...plan, permit: { kind: 'refused', reason: 'successorDamaged' } };
   const stream = command.kind === 'streamMove' && permit.kind === 'allowed' && model()?.streams.get(command.stream);
   return stream && !isFullyReplicated(stream)
     ? { ...plan, permit: { kind: 'refused', reason: 'othersIncomplete' } }

@@ -5,12 +5,12 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import type { RollingRestart } from '../domain/actions/maintenance/checklist';
-import { newestStart, rollingRestart } from '../domain/actions/maintenance/rolling-restart';
+import { newestStart } from '../domain/actions/maintenance/rolling-restart';
 import { domainName } from '../domain/base/ids';
 import type { ServerMs } from '../domain/base/time';
 import { isInLameDuck } from '../domain/cluster/model/presence';
 import { only, startTestPage, type TestPage } from '../testing/engine/test-page';
+import { rollingRestart, type RollingRestart } from '../testing/maintenance';
 
 const hub = domainName('');
 const extraConfig = 'lame_duck_grace_period: "12s"\nlame_duck_duration: "30s"';
@@ -40,7 +40,7 @@ describe('a server in lame duck mode that keeps responding', () => {
       const { link, metas, accounts } = only(topics.whole.rows());
       return { link, metas, accounts, servers: topics.servers.rows(), streams: topics.streams.rows() };
     };
-    const listOf = (since: ServerMs | null) => rollingRestart(seen(), hub, since, () => true);
+    const listOf = (since: ServerMs | null) => rollingRestart(seen(), hub, since);
     const serverOf = (name: string) => seen().servers.find((server) => server.name === name);
     return { ...topics, seen, listOf, serverOf };
   }

@@ -1,5 +1,5 @@
 import type { TopicName } from '../contract/contract';
-import type { StreamKey } from '../domain/base/ids';
+import type { ServerName, StreamKey } from '../domain/base/ids';
 import type { DurationMs, LocalMs } from '../domain/base/time';
 import type { HistoryQuery } from '../domain/cluster/model/history-query';
 import type { TrendQuery } from '../domain/cluster/trends/trend';
@@ -99,6 +99,7 @@ export interface PatchMessage {
 }
 
 export interface TopicFilter {
+  readonly server?: ServerName;
   readonly stream?: StreamKey;
   /** The name of one of that stream's consumers. */
   readonly consumer?: string;

@@ -32,12 +32,17 @@ function describeOwnEffect(t: Translate, plan: Plan, nameOf: (account: string) =
   const { command, basis, effect } = plan;
   switch (effect.kind) {
     case 'leaderChanges': {
-      if (basis.leader === null || effect.candidates.length === 0 || !isStepDown(command)) return {};
-      const candidates =
-        command.preferred === null ? nameList(t, effect.candidates, maxNamesShown, 'or') : literal(command.preferred);
+      const { mayElect = [] } = effect;
+      const all = [...effect.candidates, ...mayElect.map(({ server }) => server)];
+      if (basis.leader === null || all.length === 0 || !isStepDown(command)) return {};
+      const named = effect.chosen ?? command.preferred;
+      const candidates = named === null ? nameList(t, all, maxNamesShown, 'or') : literal(named);
       return {
         unavailable: [t(`effects:election.${command.kind}`)],
         change: [t(`effects:${command.kind}`, { leader: literal(basis.leader), candidates })],
+        risk: mayElect.map(({ server, why }) =>
+          t(`effects:mayElect.${why === 'catchingUp' ? 'behind' : why}`, { server: literal(server) }),
+        ),
       };
     }
     case 'copyGoes':

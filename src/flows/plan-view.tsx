@@ -1,5 +1,5 @@
 import { accountOf } from '../domain/actions/commands/account-of';
-import type { Command, Plan } from '../domain/actions/commands/command';
+import type { Plan } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
 import { isCopyRisk } from '../domain/actions/preconditions/copy-risk';
 import type { StreamKey } from '../domain/base/ids';
@@ -9,7 +9,7 @@ import { useCluster } from '../state/cluster/use-rows';
 import { useStream } from '../state/cluster/use-streams';
 import { useMoreAccessHref } from '../state/sign-in/use-more-access';
 import { literal } from '../text/literal';
-import { formatList } from '../text/locale';
+import { formatList, formatMoment } from '../text/locale';
 import { CodeBlock } from '../ui/code-block';
 import { Notice } from '../ui/notice';
 import { useTranslation, type Translate } from '../ui/translate';
@@ -38,14 +38,14 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
   if (permit.kind === 'refused' && isBlocked(plan))
     return (
       <>
-        <Refused command={plan.command} reason={permit.reason} />
+        <Refused plan={plan} reason={permit.reason} />
         {plan.command.kind === 'streamPeerRemove' && <ReplaceInstead server={plan.command.server} />}
         {permit.reason === 'leaderDamaged' && <VerifyFirst plans={[plan]} />}
       </>
     );
   return (
     <div className="flex flex-col gap-3">
-      {permit.kind === 'refused' && <Refused command={plan.command} reason={permit.reason} />}
+      {permit.kind === 'refused' && <Refused plan={plan} reason={permit.reason} />}
       {plan.risk !== undefined && 'stream' in plan.command && (
         <BackupFirst stream={plan.command.stream} risk={plan.risk} />
       )}
@@ -82,8 +82,9 @@ function cliLabel(t: Translate, effect: Plan['effect']): string {
 }
 
 /** Shows why the command is refused, with the sign-in to its account where that would help. */
-function Refused({ command, reason }: { readonly command: Command; readonly reason: RefusalReason }) {
+function Refused({ plan, reason }: { readonly plan: Plan; readonly reason: RefusalReason }) {
   const { t } = useTranslation();
+  const { command, granted } = plan;
   const moreAccess = useMoreAccessHref();
   const account = accountOf(command);
   // A restore needs the account's own connection.
@@ -91,6 +92,12 @@ function Refused({ command, reason }: { readonly command: Command; readonly reas
   const hasTenantWording = moreAccess === null && (reason === 'noAccess' || reason === 'tooFewServers');
   if (reason === 'needsSystemUser' || reason === 'serversUnknown')
     return <Notice tone="warn" title={t(`refusals:${reason}`)} actions={<MoreAccessLink href={moreAccess} />} />;
+  if (reason === 'granted' && granted !== undefined)
+    return (
+      <Notice tone="warn" title={t('refusals:granted')}>
+        {t(`effects:granted.${granted.to}`, { server: literal(granted.server), time: formatMoment(granted.since) })}
+      </Notice>
+    );
   if (isCopyRisk(reason) && 'stream' in command) return <CopyRiskNotice risk={reason} stream={command.stream} />;
   return (
     <Notice

@@ -56,6 +56,7 @@ const options = {
   accept: { ...text, multiple: true },
   'accept-all': { type: 'boolean' },
   'accept-elections': { type: 'boolean' },
+  'accept-meta-election': { type: 'boolean' },
   for: text,
   output: { ...text, short: 'o' },
   'replace-names': { type: 'boolean' },
@@ -101,7 +102,7 @@ const ownOptions: readonly { names: readonly (keyof ServiceFlags)[]; commands: r
   { names: ['json'], commands: ['check', 'report'] },
   { names: ['output', 'replace-names'], commands: ['report'] },
   { names: ['for'], commands: ['maintenance', 'report'] },
-  { names: ['accept', 'accept-all', 'accept-elections'], commands: ['maintenance'] },
+  { names: ['accept', 'accept-all', 'accept-elections', 'accept-meta-election'], commands: ['maintenance'] },
   { names: ['cluster'], commands: ['user', 'token'] },
 ];
 const connectionOptions = ['context', 'server', 'monitor'] as const;

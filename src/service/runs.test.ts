@@ -38,7 +38,7 @@ async function service(disk = { folder: temporaryFolder(), clusters: memoryKnown
     ...createCommands(deps),
     verifyStream: ({ signal }) =>
       new Promise((resolve) => signal.addEventListener('abort', () => resolve(err({ kind: 'noResponse' })))),
-    plan: (command) => Promise.resolve({ command, basis, permit: { kind: 'allowed' } } as unknown as Plan),
+    plan: (command) => Promise.resolve({ command, basis, permit: { kind: 'allowed' }, effect: {} } as unknown as Plan),
     run: ({ command }, _signal, person) =>
       new Promise(
         (resolve) =>
@@ -202,7 +202,7 @@ it('the leaders of a server are moved by one run at a time', async () => {
 it('spreading stops for a maintenance, and is still listed after a restart', async () => {
   const { ann, bob, sent, finish, disk } = await service();
   await ann.ask('spreadReplicas', { moves: ['A', 'B'].map((name) => ({ stream: keyOf(name), from: 'n1' })) });
-  await bob.ask('takeStopGrant', { server: 'n2', holder: '', until: at(3_600_000) });
+  await bob.ask('takeStopGrant', { server: 'n2', holder: 'script', until: at(3_600_000) });
   await finish();
   expect(sent).toHaveLength(1);
   expect((await service(disk)).bob.runs()).toMatchObject([{ task: { kind: 'spread' }, state: 'stopped' }]);

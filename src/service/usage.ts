@@ -55,6 +55,7 @@ Checks and maintenance (docs/operate/automation.md). "check" exits with 0 good, 
   --accept STREAM         begin: this stream, or ACCOUNT/STREAM, and its consumers may stop; repeatable
   --accept-all            begin: whatever needs the server may stop
   --accept-elections      begin: leaders that cannot be moved may stay
+  --accept-meta-election  begin: without a system user, the meta leader may stay
   --for TIME              begin: how long the grant and the mute last; default 1h
 
 The report (docs/use/report.md), from a connection or with --service:

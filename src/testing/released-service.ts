@@ -83,7 +83,7 @@ export async function serve(folder: string, args: readonly string[], env: NodeJS
   const { url, port, stateFolder, stop } = started.value;
   onTestFinished(stop);
   const open = (label: string, headers: Record<string, string>, query = '') =>
-    openServicePage(`${url}/clusters/${label}/engine?build=today${query}`, headers);
+    openServicePage(`${url}/clusters/${label}/engine?build=today${query}`, headers, onTestFinished);
   const ask = (method: string, path: string, headers: Record<string, string>, body: string | null = null) =>
     fetch(`${url}/clusters/prod${path}`, { method, body, headers: { origin: url, ...headers } });
   const signIn = async (body: string, type = 'text/plain', query = '') => {

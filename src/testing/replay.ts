@@ -1,4 +1,4 @@
-import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
+import { accountId, domainName, serverName, streamKey, streamName } from '../domain/base/ids';
 import { assemble } from '../domain/cluster/assembly/assemble';
 import { advanceModel, initialModelState, type AssembledModelState } from '../domain/cluster/assembly/model-state';
 import { BalanceBook } from '../domain/cluster/balance/book';
@@ -9,9 +9,10 @@ import { createRules } from '../domain/cluster/diagnosis/rules';
 import { emptyFacts, type ClusterFacts } from '../domain/cluster/facts/facts';
 import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory, type Inventory } from '../domain/cluster/inventory/inventory';
+import type { ServerAssessment } from '../domain/cluster/model/assessment';
 import type { ClusterModel, StreamModel } from '../domain/cluster/model/cluster-model';
 import type { Observation } from '../domain/replies/observation';
-import { at, live } from './builders';
+import { at, live, type TestCluster } from './builders';
 import { sourcesOf } from './rule-sources';
 
 export function fold(observations: readonly Observation[], facts: ClusterFacts = emptyFacts()): ClusterFacts {
@@ -29,6 +30,30 @@ export function modelOf(
 
 export function streamIn(model: ClusterModel, name: string, domain = '', account = 'APP'): StreamModel | undefined {
   return model.streams.get(streamKey(domainName(domain), accountId(account), streamName(name)));
+}
+
+/** The model of one poll, with what Conclave knows beyond it. `cuts` are such as `n2 n3`, and `damage` is by stream name. */
+export function assessedModel(
+  cluster: TestCluster,
+  known: {
+    cuts?: readonly string[];
+    damage?: Record<string, readonly string[]>;
+    servers?: Record<string, ServerAssessment>;
+  },
+): ClusterModel {
+  const servers = new Map(Object.entries(known.servers ?? {}).map(([name, own]) => [serverName(name), own]));
+  for (const ends of (known.cuts ?? []).map((cut) => cut.split(' ').map(serverName)))
+    for (const name of ends) {
+      const cutOffFrom = [...(servers.get(name)?.cutOffFrom ?? []), ...ends.filter((end) => end !== name)];
+      servers.set(name, { ...servers.get(name), cutOffFrom });
+    }
+  const damage = new Map(
+    Object.entries(known.damage ?? {}).map(([name, on]) => [
+      streamKey(domainName(''), accountId('APP'), streamName(name)),
+      on.map(serverName),
+    ]),
+  );
+  return assemble(fold([live(), ...cluster.poll(0)]), emptyInventory(), null, at(200), { servers, damage });
 }
 
 /** Replays as the engine does, alternating between taking in observations and building a model. */

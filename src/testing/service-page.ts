@@ -1,22 +1,27 @@
 import { once } from 'node:events';
-import { onTestFinished } from 'vitest';
 import { WebSocket } from 'ws';
 import type { TopicName, Topics } from '../contract/contract';
 import type { Person } from '../domain/session/access/roles';
 import { Codec } from '../engine/codec';
 import type { FromEngine, TopicFilter } from '../engine/protocol';
 
-/** A page's socket to a running service, closed when the test ends. Rejects if it is refused. */
-export async function openServicePage(url: string, headers: Readonly<Record<string, string>>) {
+/** A page's socket to a running service. Rejects if it is refused. `atEnd` gets the function that closes it. */
+export async function openServicePage(
+  url: string,
+  headers: Readonly<Record<string, string>>,
+  atEnd: (close: () => void) => void,
+) {
   const socket = new WebSocket(url, { headers, origin: new URL(url).origin });
-  onTestFinished(() => socket.terminate());
+  atEnd(() => socket.terminate());
   const codec = new Codec();
   const watches: Map<number, unknown>[] = [];
   const responses: ((message: unknown) => void)[] = [];
+  let connectedTo: string | null = null;
   const hello = new Promise<Person | undefined>((resolve) => {
     socket.on('message', (data: Buffer, isBinary) => {
       const message = (isBinary ? codec.decode(data) : JSON.parse(data.toString())) as FromEngine;
       if (message.type === 'hello') resolve(message.person);
+      if (message.type === 'status') ({ connectedTo } = message.status);
       if (message.type === 'res') responses[message.id - 1]!(message);
       if (message.type !== 'patch') return;
       const rows = watches[message.watch - 1]!;
@@ -29,6 +34,8 @@ export async function openServicePage(url: string, headers: Readonly<Record<stri
   await once(socket, 'open');
   return {
     person: await hello,
+    /** The server to which the service is connected. */
+    connectedTo: () => connectedTo,
     /** Resolves with the service's response, whether it has a `value` or an `error`. */
     request: (op: string, args: unknown) =>
       new Promise((resolve) => socket.send(codec.encode({ type: 'req', id: responses.push(resolve), op, args }))),

@@ -1,7 +1,7 @@
-import type { Blocker } from '../domain/actions/maintenance/checklist';
+import type { Blocker, NamedStream } from '../domain/actions/maintenance/checklist';
 import { pageHolder, type StopGrant } from '../domain/actions/maintenance/stop-grant';
 import { streamPlace, type ServerName } from '../domain/base/ids';
-import type { StreamModel } from '../domain/cluster/model/cluster-model';
+import { describeFinding } from './findings/finding-text';
 import { unknownText } from './format';
 import { literal, shorten } from './literal';
 import { formatMoment } from './locale';
@@ -40,6 +40,18 @@ export function describeBlocker(t: Translate, blocker: Blocker): string {
       });
     case 'granted':
       return describeGrant(t, blocker.grant);
+    case 'grantUnreadable':
+    case 'reading':
+    case 'routesDenied':
+      return t(`maintenance:hindrance.${blocker.kind}`);
+    case 'routes': {
+      const routes = blocker.cuts.map((cut) => cut.join(' – '));
+      return t('maintenance:hindrance.routes', { count: routes.length, routes: nameList(t, routes, maxNamesShown) });
+    }
+    case 'finding':
+      return t('maintenance:hindrance.finding', { title: describeFinding(t, blocker.finding).title });
+    case 'run':
+      return t('maintenance:hindrance.run', { done: blocker.done, of: blocker.of });
     case 'consumers': {
       const names = blocker.consumers.map(({ stream, name }) => `${streamPlace(stream).name}/${name}`);
       return t('maintenance:hindrance.consumers', {
@@ -60,6 +72,41 @@ export function describeBlocker(t: Translate, blocker: Blocker): string {
   }
 }
 
+/** Each kind of blocker that may need a person, with what that person can safely do. */
+const waysOn: Readonly<Partial<Record<Blocker['kind'], 'server' | 'routes' | 'finding' | 'replicas' | 'run'>>> = {
+  noMetaLeader: 'server',
+  noSpareVote: 'server',
+  silent: 'server',
+  routes: 'routes',
+  unhealthy: 'replicas',
+  stopped: 'replicas',
+  notWhole: 'replicas',
+  changing: 'replicas',
+  consumers: 'replicas',
+  finding: 'finding',
+  run: 'run',
+};
+
+/** The way on for the first blocker that has one, which is the likeliest cause of the others. */
+export function describeWaysOn(t: Translate, blockers: readonly Blocker[]): readonly string[] {
+  return blockers
+    .flatMap(({ kind }) => waysOn[kind] ?? [])
+    .slice(0, 1)
+    .map((way) => t(`maintenance:wayOn.${way}`));
+}
+
+/** Says why these streams count as stopping with the server, although a quorum of their replicas would respond. */
+export function describeDamage(t: Translate, server: ServerName, streams: readonly NamedStream[]): readonly string[] {
+  if (streams.length === 0) return [];
+  return [
+    t('maintenance:impact.damaged', {
+      count: streams.length,
+      server: literal(server),
+      streams: streamNames(t, streams),
+    }),
+  ];
+}
+
 function describeGrant(t: Translate, { server, holder, person, since }: StopGrant): string {
   const values = { server: literal(server), person: literal(person ?? unknownText), time: formatMoment(since) };
   return t(holder === pageHolder ? 'maintenance:grant.ofPage' : 'maintenance:grant.ofScript', values);
@@ -69,7 +116,7 @@ export function serverNames(t: Translate, servers: readonly ServerName[]): strin
   return nameList(t, servers, maxNamesShown);
 }
 
-function streamNames(t: Translate, streams: readonly StreamModel[]): string {
+function streamNames(t: Translate, streams: readonly NamedStream[]): string {
   const names = streams.map(({ accountName, name }) => `${accountName}/${name}`);
   return nameList(t, names, maxNamesShown);
 }

@@ -2,8 +2,11 @@ import type { Family } from './decoded';
 import { systemFamily } from './family';
 import { writeJson } from './write-json';
 
-/** The user and password in a URL. Servers leave them out of their own fields, but not out of tags and metadata. */
-const userInfo = /(?<=:\/\/)[^\s/"]+@/g;
+/**
+ * The user and password in a URL. Servers leave them out of their own fields, but not out of tags and metadata. A password
+ * may hold any character, so this takes all up to the last `@` of the word, at the price of a path with one.
+ */
+const userInfo = /(?<=:\/\/)(?:[^\s"\\]|\\.){1,4096}@/g;
 
 /** A monitoring reply as indented JSON, for a person to read. */
 export function rawReply(name: string): Family<string> {

@@ -3,12 +3,15 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { expect, test } from '@playwright/test';
+import type { Accounts } from '../../../scripts/cluster/accounts.mjs';
 import { startCluster } from '../../../scripts/cluster/cluster.mjs';
+import { connectAs } from '../../../scripts/demo/client.mjs';
 import { realisticName, realisticServers } from '../../../scripts/demo/realistic.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { serviceProgram } from '../../../scripts/setup/build.mjs';
 import { askApp, createStream } from '../../../src/testing/account-api';
 import { startReceiver } from '../../../src/testing/webhook-receiver';
+import { churnConsumers, interestStream } from '../../support/churn';
 import { goTo, waitForHealthy } from '../../support/console';
 import { proceedTo, verdict } from '../../support/maintenance';
 import { startCountedTraffic, startPublishers } from '../../support/numbered-traffic';
@@ -111,6 +114,44 @@ test('two scripts for a StatefulSet take turns, on 2.10 and without a user of th
   expect(events.join('')).toBe('stopstart'.repeat(6));
   await expectEachOnce();
   expect(receiver.requests.map(({ body }) => body)).toEqual([]);
+});
+
+test('the StatefulSet example upgrades servers without a system user, beside short-lived consumers', async () => {
+  const binary = test.info().outputPath('nats-server');
+  symlinkSync((await ensureNatsServer({ line: '2.14' })).path, binary);
+  // As the NATS chart has them by default: no accounts and no users, but a monitoring port.
+  const nobody = { user: '', password: '' };
+  const accounts = { text: '', logins: { admin: nobody, app: nobody } } as Accounts;
+  const cluster = await startCluster({
+    binary,
+    accounts,
+    names: ['nats-0', 'nats-1', 'nats-2'],
+    websocket: false,
+    hasZones: false,
+  });
+  afterServices(() => cluster.dispose());
+  await cluster.waitUntilHealthy();
+  const expectEachOnce = await startCountedTraffic(cluster, { A: 3 });
+  await createStream(cluster, interestStream('BUSY'));
+  const app = await connectAs(cluster, 'app');
+  afterServices(() => app.close());
+  const stopChurn = churnConsumers(app, 'BUSY');
+  const monitors = cluster.servers.map(({ monitorUrl }) => monitorUrl);
+  const { env, service, conclave } = await serveForScripts(cluster, { args: ['--monitor', monitors.join()] });
+  rmSync(binary);
+  symlinkSync((await ensureNatsServer({ line: '2.15' })).path, binary);
+  const refusal = await conclave(`maintenance begin ${await cluster.waitForMetaLeader()}`);
+  expect(refusal).toEqual({ code: 2, output: expect.stringMatching(/is the meta leader.*--accept-meta-election/s) });
+
+  const begun = Date.now();
+  await runExample(['statefulset-upgrade.sh', 'nats'], { ...env, SERVICE: service.url }, (name) =>
+    cluster.restart(name),
+  );
+
+  console.log(`${await stopChurn()} consumers in all; the upgrade took ${Math.round((Date.now() - begun) / 1000)} s`);
+  for (const { name } of cluster.servers)
+    expect(await cluster.monitor(name, '/varz')).toHaveProperty('version', expect.stringMatching(/^2\.15/));
+  await expectEachOnce();
 });
 
 test('no second server is released', async ({ page }) => {

@@ -20,6 +20,8 @@ export interface TopologyPollDeps extends RoundPollDeps {
 /** Polls the links between servers while they are on screen, and more often while servers join or leave. */
 export class TopologyPoll {
   readonly cadence: Cadence;
+  /** The user was not allowed to make the latest poll. */
+  isDenied = false;
   readonly #deps: TopologyPollDeps;
   #unsettledUntil: LocalMs | null = null;
   #watched = false;
@@ -51,7 +53,7 @@ export class TopologyPoll {
   async once(): Promise<boolean> {
     const results = await this.#ask(3);
     this.#deps.budget.charge(costOfAll(this.#deps.budget, results));
-    return results.every(({ failure }) => failure?.code !== 'denied');
+    return !this.isDenied;
   }
 
   async #poll(): Promise<AfterPoll> {
@@ -60,13 +62,15 @@ export class TopologyPoll {
   }
 
   /** With many servers the route replies are heavy, so these rounds queue with other heavy requests. */
-  #ask(priority: 1 | 3): Promise<readonly RoundResult[]> {
+  async #ask(priority: 1 | 3): Promise<readonly RoundResult[]> {
     const { lane, round, servers } = this.#deps;
-    return Promise.all(
+    const results = await Promise.all(
       topologyRounds.map((spec) =>
         servers() > smallClusterSize ? lane.run(priority, () => round(spec)) : round(spec),
       ),
     );
+    this.isDenied = results.some(({ failure }) => failure?.code === 'denied');
+    return results;
   }
 
   #period(): DurationMs {

@@ -52,7 +52,8 @@ export class UnreadConfigurations {
   }
 }
 
-/** Streams that have been reported but were created after the last configuration read. */
+/** Streams that were created after the last configuration read, and those that seem to be coming or going. */
 export function* unreadStreams({ streams }: ClusterModel): Generator<UnreadStream> {
-  for (const stream of streams.values()) if (stream.config === null && stream.source === 'reported') yield stream;
+  for (const stream of streams.values())
+    if (stream.flux !== undefined || (stream.config === null && stream.source === 'reported')) yield stream;
 }

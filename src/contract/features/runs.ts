@@ -1,6 +1,7 @@
 import * as v from 'valibot';
 import { maxBulkStreams, type BulkAction } from '../../domain/actions/bulk/bulk';
 import type { SequenceStep } from '../../domain/actions/steps/run-steps';
+import type { StopDecision } from '../../domain/actions/maintenance/stop-decision';
 import type { StopGrant } from '../../domain/actions/maintenance/stop-grant';
 import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import type { Run, RunStep, RunTask } from '../../domain/runs/run';
@@ -146,6 +147,8 @@ export const runsContract = {
   }),
   /** At most one row. */
   'watch:stopGrant': topic<StopGrant>(ofCluster('viewer', 'read')),
+  /** Whether the server in the filter is safe to stop. No row if there is no such server. */
+  'watch:stopDecision': topic<StopDecision>(ofCluster('viewer', 'read')),
   /** It only keeps others from stopping a server. Whether the stop is safe is for the holder to check. */
   takeStopGrant: operation({
     access: ofOperators,

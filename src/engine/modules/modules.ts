@@ -2,6 +2,7 @@ import { ComparisonsModule } from './comparisons/module';
 import type { ModuleClass } from '../session/module';
 import { ActionsModule } from './actions/module';
 import { ActivityModule } from './activity/module';
+import { AssessmentModule } from './assessment/module';
 import { AuditModule } from './audit/module';
 import { BalancesModule } from './balances/module';
 import { ClusterModule } from './cluster/module';
@@ -48,6 +49,7 @@ export const engineModules: readonly ModuleClass[] = [
   RunsModule,
   StepsModule,
   MaintenanceModule,
+  AssessmentModule,
   StreamingMoveModule,
   EvacuationModule,
   HistoryModule,

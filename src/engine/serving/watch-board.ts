@@ -14,6 +14,7 @@ const urgent: readonly TopicName[] = [
   'cluster',
   'servers',
   'incidents',
+  'stopDecision',
   // A run's end must not overtake its last steps.
   'runSteps',
   'verifications',

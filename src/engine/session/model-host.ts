@@ -5,6 +5,7 @@ import { advanceModel, initialModelState, type ModelState } from '../../domain/c
 import { emptyFacts, emptyServer, type ClusterFacts } from '../../domain/cluster/facts/facts';
 import { observe } from '../../domain/cluster/facts/observe';
 import { emptyInventory, type Inventory } from '../../domain/cluster/inventory/inventory';
+import { noAssessment, type Assessment } from '../../domain/cluster/model/assessment';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import type { Observation } from '../../domain/replies/observation';
 import { mergeInventories } from './merge-inventories';
@@ -30,6 +31,9 @@ export interface ModelHostDeps {
 
 /** Folds observations into facts and assembles the model: promptly after urgent ones, and at least once a second. */
 export class ModelHost {
+  /** What went into the latest model. */
+  assessment = noAssessment;
+  #assess = () => noAssessment;
   readonly #deps: ModelHostDeps;
   #facts = emptyFacts();
   #state: ModelState = initialModelState(emptyInventory());
@@ -52,6 +56,11 @@ export class ModelHost {
 
   get model(): ClusterModel | null {
     return this.#state.model;
+  }
+
+  /** Sets where each model gets what Conclave knows beyond the observations. */
+  assessWith(assess: () => Assessment): void {
+    this.#assess = assess;
   }
 
   take(observations: readonly Observation[], urgent: boolean): void {
@@ -106,7 +115,8 @@ export class ModelHost {
 
   #assemble(): void {
     const previous = this.#state;
-    const next = advanceModel(previous, this.#facts, this.#deps.clock.now());
+    this.assessment = this.#assess();
+    const next = advanceModel(previous, this.#facts, this.#deps.clock.now(), this.assessment);
     this.#state = next;
     if (next.inventory !== previous.inventory) this.#deps.onInventory(next.inventory);
     this.#deps.onModel(next.model);

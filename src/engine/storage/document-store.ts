@@ -5,7 +5,11 @@ export interface DocumentKind {
   /** Lower-case letters and dashes, since it is also the name of a file. */
   readonly name: string;
   readonly version: number;
+  /** A damaged document must not pass for none. It stays where it is, and is read as {@link damagedDocument}. */
+  readonly mustBeKnown?: true;
 }
+
+export const damagedDocument = 'damaged';
 
 /** Keeps what people have decided about a cluster. Each document is read and replaced whole, and must be plain JSON. */
 export interface DocumentStore {

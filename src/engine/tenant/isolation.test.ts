@@ -3,7 +3,15 @@ import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { Collector } from '../../collect/collector';
 import type { TopicName } from '../../contract/contract';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
-import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
+import {
+  accountId,
+  consumerKey,
+  consumerName,
+  serverName,
+  domainName,
+  streamKey,
+  streamName,
+} from '../../domain/base/ids';
 import type { Loss } from '../../domain/cluster/losses/loss';
 import { trendKinds, type TrendKind } from '../../domain/cluster/trends/trend';
 import { ok } from '../../lib/result';
@@ -49,6 +57,7 @@ const trendIds: Record<TrendKind, readonly string[]> = {
 const filters: Record<keyof TopicFilter, readonly TopicFilter[]> = {
   history: [{ history: {} }, { history: { part: { kind: 'stream', stream: foreign } } }],
   run: [{ run: 'none' }],
+  server: [{ server: serverName('n1') }],
   stream: [{ stream: own }, { stream: foreign }],
   consumer: [
     { stream: own, consumer: 'C' },
@@ -71,6 +80,7 @@ const isTrend: Record<TopicName, boolean> = {
   intents: false,
   ...{ failedMessages: false, incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
   stopGrant: false,
+  stopDecision: false,
   ...{ audit: false, leaderships: false, evacuation: false, raftLog: false, lag: false, lagHistory: false },
   topology: false,
   runs: false,

@@ -4,6 +4,7 @@ import { assemble } from '../../domain/cluster/assembly/assemble';
 import { emptyFacts } from '../../domain/cluster/facts/facts';
 import { tenantFacts } from '../../domain/cluster/facts/tenant-facts';
 import { tenantInventory } from '../../domain/cluster/inventory/tenant-inventory';
+import { assessmentForTenants } from '../../domain/cluster/model/assessment';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import { clusterRow } from '../session/cluster-row';
 import { problemsIn, viewOf, type EngineView } from '../session/engine-view';
@@ -23,11 +24,17 @@ export class TenantView {
     this.#sources = modules.all.flatMap((module) => module.forTenant?.({ account, facts: () => this.#facts }) ?? []);
   }
 
-  next(whole: EngineView, { facts, inventory }: ModelHost): EngineView {
+  next(whole: EngineView, { facts, inventory, assessment }: ModelHost): EngineView {
     const account = this.#account;
     const { key, name, store } = whole.cluster;
     this.#facts = tenantFacts(facts, account);
-    const model = assemble(this.#facts, tenantInventory(inventory, account), this.#model, whole.model.now);
+    const model = assemble(
+      this.#facts,
+      tenantInventory(inventory, account),
+      this.#model,
+      whole.model.now,
+      assessmentForTenants(assessment),
+    );
     for (const source of this.#sources) source.update?.(model, this.#model);
     this.#model = model;
     const plain = clusterRow(model, name, store, problemsIn(this.#sources), this.#row?.plain ?? null, account);

@@ -9,14 +9,12 @@ import { isStepDone } from '../../domain/runs/run';
 import { useSequence } from '../../state/actions/use-sequence';
 import { literal } from '../../text/literal';
 import { joinSentences } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
 import { Select } from '../../ui/field';
 import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
 import { StreamsOnDetour } from '../copy-risk-notices';
-import { GuardedButton } from '../guard/guarded-button';
 import { ReplaceInstead } from '../replacement/replace-instead';
+import { RunDialog, type RunDialogProps } from '../run-dialog';
 import { RunNotice } from '../run-notice';
 import { useTypedName } from '../use-typed-name';
 import { VerifyFirst } from '../verification/verify-first';
@@ -45,7 +43,7 @@ const sizes = Array.from({ length: maxStreamReplicas }, (_, at) => ({
 export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogProps) {
   const { t } = useTranslation();
   const [order, setOrder] = useState<BulkOrder>({ action: initial, streams });
-  const { id, run, start, stop, reset } = useSequence();
+  const { id, run, start, reset, dialog } = useSequence();
   const { action } = order;
   const planned = useBulkPlans(order);
   const isPlanned = planned.length === order.streams.length;
@@ -80,47 +78,38 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
     typed.clear();
     setOrder({ ...order, ...change });
   };
+  const startButton: RunDialogProps['start'] = {
+    children: t(`bulk:start.${action.kind}`, { count }),
+    ...(wanted !== null && { look: 'danger', isDestructive: true, refused: typed.refused }),
+    question: () => ({
+      action: action.kind,
+      summary: joinSentences([
+        ...consequences,
+        nameStreams(
+          t,
+          allowed.map(({ stream }) => stream),
+        ),
+      ]),
+    }),
+    onConfirm: () => void start('startBulk', { action, streams: confirmed, resumes: id ?? resumes ?? null }),
+  };
+
+  function again(): RunDialogProps['again'] {
+    if (run === null)
+      return isPlanned && count < planned.length
+        ? { label: t('bulk:checkAgain'), isNext: false, plan: () => planAgain({}) }
+        : null;
+    if (run.trouble || left.length === 0) return null;
+    return { label: t('bulk:retry', { count: left.length }), isNext: true, plan: () => planAgain({ streams: left }) };
+  }
+
   return (
-    <Dialog
-      place="drawer"
+    <RunDialog
+      {...dialog}
       title={t(`bulk:title.${action.kind}`, detailOf(action))}
-      closeLabel={t('actions:close')}
-      holdsText={run?.ended === false}
+      start={isReady ? startButton : null}
+      again={again()}
       onClose={onClose}
-      actions={
-        <>
-          <Button onClick={onClose}>{t(run === null ? 'actions:cancel' : 'actions:close')}</Button>
-          {run === null && isPlanned && count < planned.length && (
-            <Button onClick={() => planAgain({})}>{t('bulk:checkAgain')}</Button>
-          )}
-          {isReady && (
-            <GuardedButton
-              look={wanted === null ? 'primary' : 'danger'}
-              refused={wanted === null ? undefined : typed.refused}
-              isDestructive={wanted !== null}
-              question={() => ({
-                action: action.kind,
-                summary: joinSentences([
-                  ...consequences,
-                  nameStreams(
-                    t,
-                    allowed.map(({ stream }) => stream),
-                  ),
-                ]),
-              })}
-              onConfirm={() => void start('startBulk', { action, streams: confirmed, resumes: id ?? resumes ?? null })}
-            >
-              {t(`bulk:start.${action.kind}`, { count })}
-            </GuardedButton>
-          )}
-          {run?.ended === false && <Button onClick={stop}>{t('leaders:stop')}</Button>}
-          {run?.ended === true && !run.trouble && left.length > 0 && (
-            <Button look="primary" onClick={() => planAgain({ streams: left })}>
-              {t('bulk:retry', { count: left.length })}
-            </Button>
-          )}
-        </>
-      }
     >
       <div className="flex flex-col gap-4" data-testid="bulk-plan">
         {run === null && action.kind === 'streamScale' && (
@@ -167,6 +156,6 @@ export function BulkDialog({ initial, streams, resumes, onClose }: BulkDialogPro
         {isPlanned && <LeftOut planned={planned} />}
         {isPlanned && <StreamSteps steps={allowed} states={run?.states ?? []} />}
       </div>
-    </Dialog>
+    </RunDialog>
   );
 }

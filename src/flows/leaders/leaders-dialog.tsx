@@ -4,13 +4,11 @@ import type { ServerName } from '../../domain/base/ids';
 import { formatCount, formatRateParts, joinValueAndUnit } from '../../text/format';
 import { literal } from '../../text/literal';
 import { joinFacts } from '../../text/locale';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
 import { Notice } from '../../ui/notice';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { Name } from '../../widgets/name';
-import { GuardedButton } from '../guard/guarded-button';
+import { RunDialog } from '../run-dialog';
 import { LeaderStepRow } from './leader-step-row';
 import { RunNotice } from '../run-notice';
 import { useLeaderPlan } from './use-leader-plan';
@@ -26,7 +24,7 @@ export interface LeadersDialogProps {
 export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
   const { t } = useTranslation();
   const { loaded, plan, steps, metaLeads, unread, steers, inaccessible } = useLeaderPlan(away);
-  const { agreed, start, stop } = useLeaderRun();
+  const { agreed, start, reset, dialog } = useLeaderRun();
   const shown = agreed ?? { plan, steps, states: [], ended: false };
   const isTooOld = away === null && !steers;
   const lacksAccess = !isTooOld && inaccessible.length > 0;
@@ -40,29 +38,17 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
   }
 
   return (
-    <Dialog
-      place="drawer"
-      title={t(away === null ? 'leaders:balanceTitle' : 'leaders:awayTitle', {
-        server: literal(away ?? ''),
-      })}
-      closeLabel={t('actions:close')}
+    <RunDialog
+      {...dialog}
+      title={t(away === null ? 'leaders:balanceTitle' : 'leaders:awayTitle', { server: literal(away ?? '') })}
+      start={{
+        children: t('leaders:start', { count: steps.length }),
+        refused: refused ?? undefined,
+        question: () => ({ action: 'balanceLeaders', summary: t('guard:leaders', { count: steps.length }) }),
+        onConfirm: () => void start(away, { plan, steps }),
+      }}
+      again={stateOf(agreed) === 'stopped' ? { label: t('runs:resume'), isNext: true, plan: reset } : null}
       onClose={onClose}
-      actions={
-        <>
-          <Button onClick={onClose}>{t(agreed === null ? 'actions:cancel' : 'actions:close')}</Button>
-          {agreed === null && (
-            <GuardedButton
-              look="primary"
-              refused={refused ?? undefined}
-              question={() => ({ action: 'balanceLeaders', summary: t('guard:leaders', { count: steps.length }) })}
-              onConfirm={() => void start(away, { plan, steps })}
-            >
-              {t('leaders:start', { count: steps.length })}
-            </GuardedButton>
-          )}
-          {agreed !== null && !agreed.ended && <Button onClick={stop}>{t('leaders:stop')}</Button>}
-        </>
-      }
     >
       {loaded ? (
         <div
@@ -104,7 +90,7 @@ export function LeadersDialog({ away, onClose }: LeadersDialogProps) {
       ) : (
         <Skeleton label={t('actions:planning')} lines={6} />
       )}
-    </Dialog>
+    </RunDialog>
   );
 }
 

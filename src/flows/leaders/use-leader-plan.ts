@@ -5,10 +5,12 @@ import type { SequenceStep } from '../../domain/actions/steps/run-steps';
 import { preferredSince } from '../../domain/actions/preconditions/min-versions';
 import type { AccountId, ServerName } from '../../domain/base/ids';
 import { allAtLeast } from '../../domain/base/version';
+import { isLasting } from '../../domain/cluster/model/consumer-plan';
 import { useIsAccountReachable } from '../../state/account/use-access';
 import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { useAllConsumers, useStreams } from '../../state/cluster/use-streams';
 import { useStreamRates } from '../../state/cluster/use-trends';
+import { useLevel } from '../../state/sign-in/use-level';
 
 /** The current leader plan and its steps. */
 export interface LeaderSteps {
@@ -34,20 +36,21 @@ export function useLeaderPlan(away: ServerName | null): LeaderSteps {
   const { rows: streams, loaded } = useStreams();
   const { rows: consumers } = useAllConsumers();
   const cluster = useCluster();
+  const hasSystemUser = useLevel() === 'system';
   const isReached = useIsAccountReachable();
   const rateOf = useStreamRates(true);
   return useMemo(() => {
     const input = { servers, streams, consumers, rateOf, isReached };
     const steers = allAtLeast(servers, preferredSince);
     const plan = away === null ? planLeaderBalance(input) : planLeadersOff(input, away);
-    const steps = stepsOfPlan(plan, { servers, metas: cluster?.metas ?? [] }, away);
+    const steps = stepsOfPlan(plan, { servers, metas: hasSystemUser ? (cluster?.metas ?? []) : [] }, away);
     const read = new Set(consumers.map(({ stream }) => stream));
     const unread = streams.filter((stream) => (stream.consumers?.count ?? 0) > 0 && !read.has(stream.key)).length;
-    const concerned = [...streams, ...consumers].filter(
+    const concerned = [...streams, ...consumers.filter(isLasting)].filter(
       (one) => one.replicas.length > 1 && (away === null || leaderOf(one) === away),
     );
     const keys = new Set(concerned.map((one) => ('stream' in one ? one.stream : one.key)));
     const inaccessible = streams.filter((one) => keys.has(one.key) && !isReached(one)).map(({ account }) => account);
     return { loaded, inaccessible, plan, steps, metaLeads: steps.length > plan.moves.length, unread, steers };
-  }, [away, cluster, consumers, isReached, loaded, rateOf, servers, streams]);
+  }, [away, cluster, consumers, hasSystemUser, isReached, loaded, rateOf, servers, streams]);
 }

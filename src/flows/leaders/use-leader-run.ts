@@ -24,5 +24,5 @@ export function useLeaderRun() {
     setConfirmed({ plan, steps });
     return steps.length === 0 || sequence.start('moveLeaders', { server, steps });
   }
-  return { agreed, start, stop: sequence.stop };
+  return { agreed, start, reset: sequence.reset, dialog: sequence.dialog };
 }

@@ -1,11 +1,19 @@
-import type { StopGrant } from '../../domain/actions/maintenance/stop-grant';
+import { unknownHolder, type StoredGrant } from '../../domain/actions/maintenance/stop-grant';
+import type { ServerName } from '../../domain/base/ids';
 import { useEngine } from '../../state/engine/engine-context';
 import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 
-/** Frees the grant of a maintenance that was abandoned. */
-export function CancelGrant({ grant: { server, holder } }: { readonly grant: StopGrant }) {
+interface CancelGrantProps {
+  readonly grant: NonNullable<StoredGrant>;
+  /** The server whose maintenance waits for it. */
+  readonly server: ServerName;
+}
+
+/** Frees the grant of a maintenance that was abandoned, or one that cannot be read. */
+export function CancelGrant({ grant, server: waiting }: CancelGrantProps) {
+  const { server, holder } = grant === 'unreadable' ? { server: waiting, holder: unknownHolder } : grant;
   const { t } = useTranslation();
   const engine = useEngine();
   return (
@@ -14,7 +22,9 @@ export function CancelGrant({ grant: { server, holder } }: { readonly grant: Sto
         {t('maintenance:grant.cancel')}
       </Button>
       <span className="wrap-anywhere text-text-2">
-        {t('maintenance:grant.cancelWarning', { server: literal(server) })}
+        {grant === 'unreadable'
+          ? t('maintenance:grant.cancelUnreadable')
+          : t('maintenance:grant.cancelWarning', { server: literal(server) })}
       </span>
     </div>
   );

@@ -1,7 +1,7 @@
 import type { ChecklistStep, ChecklistStepState, SelfReportedHealth } from '../../domain/actions/maintenance/checklist';
 import type { ServerName } from '../../domain/base/ids';
 import type { LameDuck, Presence } from '../../domain/cluster/model/cluster-model';
-import { describeBlocker, serverNames } from '../../text/blocker-text';
+import { describeBlocker, describeWaysOn, serverNames } from '../../text/blocker-text';
 import { formatAge } from '../../text/format';
 import { literal } from '../../text/literal';
 import { withLabel } from '../../text/locale';
@@ -40,6 +40,7 @@ export function describeChecklistStep(
       return [
         ...step.blockers.map((one) => describeBlocker(t, one)),
         ...(step.state === 'busy' ? [t('maintenance:waiting')] : []),
+        ...describeWaysOn(t, step.blockers),
         ...(step.selfReported ? describeReportedHealth(t, step.selfReported, now) : []),
       ];
     case 'impact':
@@ -47,7 +48,7 @@ export function describeChecklistStep(
     case 'balance':
       return [t('maintenance:whole.done'), t('maintenance:balance.open')];
     case 'leaders':
-      return describeLeadersStep(t, step);
+      return describeLeadersStep(t, step, name);
     case 'copies':
       return describeReplicasStep(t, step);
     case 'meta':
@@ -87,10 +88,16 @@ function describeReportedHealth(
   ];
 }
 
-function describeLeadersStep(t: Translate, { streams, staying, leadsMeta }: StepOf<'leaders'>): readonly string[] {
+function describeLeadersStep(
+  t: Translate,
+  { streams, staying, leadsMeta, lacksSystemUser }: StepOf<'leaders'>,
+  name: { readonly server: string },
+): readonly string[] {
   return [
     ...(streams > 0 ? [t('maintenance:leaders.streams', { count: streams })] : []),
-    ...(leadsMeta ? [t('maintenance:leaders.meta')] : []),
+    ...(leadsMeta
+      ? [lacksSystemUser ? t('maintenance:leaders.noSystemUser', name) : t('maintenance:leaders.meta')]
+      : []),
     ...(staying > 0 ? [t('maintenance:leaders.staying', { count: staying })] : []),
   ];
 }

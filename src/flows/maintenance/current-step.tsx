@@ -1,7 +1,5 @@
 import { clsx } from 'clsx';
-import { startRiskOf } from '../../domain/actions/maintenance/start-risk';
 import type { ServerName } from '../../domain/base/ids';
-import { useIncidents } from '../../state/cluster/use-incidents';
 import { describeFinding } from '../../text/findings/finding-text';
 import { literal } from '../../text/literal';
 import { Mark } from '../../ui/mark';
@@ -21,7 +19,7 @@ export function CurrentStep({ state, name }: { readonly state: MaintenanceState;
   const task = kind === 'safe' ? 'drain' : kind === 'down' && state.current?.id === 'start' ? 'start' : null;
   const clients = state.server?.load?.connections;
   // It locks no step, because older servers load a renewed operator JWT only by that very restart.
-  const risk = startRiskOf(useIncidents().rows, name);
+  const risk = state.decision?.startRisk;
   const warning = risk && state.choices.mode !== 'remove' ? describeFinding(t, risk) : null;
   const heading = kind === 'safe' && warning !== null ? 'renew' : kind;
   return (

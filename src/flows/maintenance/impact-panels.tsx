@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { secondFailures, type StopImpact } from '../../domain/actions/maintenance/stop-impact';
+import { assetsOf, secondFailures, type NamedImpact } from '../../domain/actions/maintenance/stop-impact';
 import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { ServerModel, StreamModel } from '../../domain/cluster/model/cluster-model';
@@ -25,11 +25,15 @@ const row = 'flex min-h-9 flex-wrap items-center gap-x-4 gap-y-1 border-t border
 interface StoppingAssetsProps {
   readonly state: MaintenanceState;
   readonly server: ServerModel;
-  readonly impact: StopImpact;
+  readonly impact: NamedImpact;
 }
 
 /** Names what stops with the server, and what has been moved from this page to avoid that. */
-export function StoppingAssets({ state: { moved: asked, onMoveSent }, server, impact }: StoppingAssetsProps) {
+export function StoppingAssets({ state, server, impact: named }: StoppingAssetsProps) {
+  const { moved: asked, onMoveSent, cluster, consumers } = state;
+  const keys = new Set(assetsOf(named));
+  const stops = (one: { readonly key: string }) => keys.has(one.key);
+  const impact = { streams: cluster.streams.filter(stops), consumers: consumers.filter(stops) };
   const { t } = useTranslation();
   const key = useClusterKey();
   const [limit, setLimit] = useState(maxAssetsShown);
@@ -41,6 +45,12 @@ export function StoppingAssets({ state: { moved: asked, onMoveSent }, server, im
   const count = streams.length + impact.consumers.length;
   if (count === 0) return null;
   const unavailable = <Status mark="warn" word={t('maintenance:impact.unavailable', name)} />;
+  const stopStatus = (stream: StreamModel) =>
+    state.decision?.damaged.some((one) => one.key === stream.key) ? (
+      <Status mark="warn" word={t('maintenance:impact.fewIntact', name)} />
+    ) : (
+      unavailable
+    );
   const movedStatus = ({ replicas }: StreamModel) => {
     const servers = replicas.flatMap((replica) => replica.server ?? []);
     if (servers.includes(server.name)) return <Status mark="busy" word={t('maintenance:state.busy')} />;
@@ -81,7 +91,7 @@ export function StoppingAssets({ state: { moved: asked, onMoveSent }, server, im
                 formatBytes(stream.state?.bytes ?? null),
               ])}
             </span>
-            {moved.includes(stream) ? movedStatus(stream) : unavailable}
+            {moved.includes(stream) ? movedStatus(stream) : stopStatus(stream)}
             {!moved.includes(stream) && moveButton(stream.key, t('maintenance:impact.move'))}
           </li>
         ))}

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { isHeldBy, pageHolder } from '../../domain/actions/maintenance/stop-grant';
 import { isSameTask, phaseOfRun } from '../../domain/runs/run';
 import { controlRun, useRuns } from '../../state/actions/use-runs';
 import { useEngine } from '../../state/engine/engine-context';
@@ -26,7 +27,7 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   const { agreed, start } = useLeaderRun();
   const engine = useEngine();
   const [isUnstored, setUnstored] = useState(false);
-  const other = current?.id === 'ready' ? current.blockers.find((one) => one.kind === 'granted') : undefined;
+  const grant = current?.id === 'ready' && current.state === 'blocked' ? state.decision?.grant : null;
   // Also one that was started before a reload, or by a colleague.
   const task = { kind: 'leaders', server: current?.id === 'balance' ? null : (server?.name ?? null) } as const;
   const moving = useRuns().find((run) => phaseOfRun(run) === 'active' && isSameTask(run.task, task));
@@ -68,7 +69,9 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
   return (
     <>
       {isUnstored && <Notice tone="warn" title={t('maintenance:grant.notStored')} announce />}
-      {other && <CancelGrant grant={other.grant} />}
+      {grant && server && !isHeldBy(grant, server.name, pageHolder) && (
+        <CancelGrant grant={grant} server={server.name} />
+      )}
       {agreed?.trouble && <RunNotice run={agreed} />}
       {failure && (
         <ul className="max-w-2xl">
@@ -88,7 +91,7 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
           !isBlocked &&
           button(t(failure ? 'maintenance:leaders.retry' : 'leaders:start', { count }), away, moveLeaders)}
         {id === 'leaders' && isBlocked && (
-          <Button onClick={() => state.passOver(inaccessible)}>{t('maintenance:leaders.passOver')}</Button>
+          <Button onClick={() => state.passOver()}>{t('maintenance:leaders.passOver')}</Button>
         )}
         {id === 'balance' &&
           button(t('maintenance:balance.start', { count: balance.steps.length }), balance, balanceLeaders)}

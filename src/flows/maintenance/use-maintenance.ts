@@ -7,6 +7,8 @@ import { areStreamsCurrent } from '../../domain/actions/maintenance/current-pict
 import {
   maintenanceModes,
   maintenanceOf,
+  serverInTurn,
+  tagsOfStaying,
   type Maintenance,
   type MaintenanceChoices,
   type MaintenanceMode,
@@ -14,7 +16,7 @@ import {
 import { newestStart } from '../../domain/actions/maintenance/rolling-restart';
 import { pageHolder } from '../../domain/actions/maintenance/stop-grant';
 import { assetsOf, tagOf } from '../../domain/actions/maintenance/stop-impact';
-import { domainName, serverName, type AccountId, type ServerName, type StreamKey } from '../../domain/base/ids';
+import { domainName, serverName, type ServerName, type StreamKey } from '../../domain/base/ids';
 import { localMs, serverMs, type DurationMs } from '../../domain/base/time';
 import { selectionOf, selectionText } from '../../domain/cluster/failure-impact/selection';
 import { isNotResponding } from '../../domain/cluster/model/presence';
@@ -96,7 +98,6 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   const isStale = useStaleness() !== null || !areStreamsCurrent(rounds, localMs(now));
   const mutedServers = useMutedServers();
   const run = useRow('evacuation');
-  const grant = useRow('stopGrant');
   const isReached = useIsAccountReachable();
   const balance = useLeaderPlan(null);
   const lacksAccess = seen?.streams.some((stream) => stream.replicas.length > 1 && !isReached(stream)) ?? false;
@@ -104,12 +105,10 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   const until = Number(url.until);
   const isAgreed = now < until;
   const mode = name === null ? 'restart' : url.mode || defaultMode;
-  const derived = useMemo(() => {
-    if (seen === null) return null;
-    const cluster = isStale ? { ...seen, link: 'stale' as const } : seen;
+  const chosen = useMemo((): MaintenanceChoices => {
     const since = Date.parse(url.since);
     const [verifiedServer, ...verifiedSteps] = tagsIn(url.verified);
-    const choices: MaintenanceChoices = {
+    return {
       server: name,
       mode,
       balance: balanceState,
@@ -120,8 +119,14 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
       since: Number.isNaN(since) ? null : serverMs(since),
       prepared: isAgreed ? { server: serverName(url.prepared), accepted: tagsIn(url.accepted) } : null,
     };
-    return { cluster, choices, ...maintenanceOf({ cluster, consumers, run, isReached, grant }, choices) };
-  }, [seen, isStale, url, name, mode, balanceState, isAgreed, consumers, run, isReached, grant]);
+  }, [url, name, mode, balanceState, isAgreed]);
+  const inTurn = seen && serverInTurn(seen, chosen);
+  const decision = useRow('stopDecision', inTurn === null ? null : { server: inTurn });
+  const derived = useMemo(() => {
+    if (seen === null) return null;
+    const cluster = isStale ? { ...seen, link: 'stale' as const } : seen;
+    return { cluster, choices: chosen, ...maintenanceOf({ cluster, consumers, run, decision }, chosen) };
+  }, [seen, isStale, chosen, consumers, run, decision]);
   const verified = derived && verifiedText(derived, derived.choices);
   useEffect(() => {
     if (verified !== null && verified !== url.verified) set({ verified });
@@ -139,7 +144,10 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   const [ledBy, ledCount] = url.led.split('.');
   const led = ledBy === tagOf(name ?? server?.name ?? '') ? Number(ledCount) || 0 : null;
   const leaders = steps.find((step) => step.id === 'leaders');
-  const leadersLeft = leaders === undefined || isPassed(leaders) ? 0 : leaders.streams + Number(leaders.leadsMeta);
+  const leadersLeft =
+    leaders === undefined || isPassed(leaders)
+      ? 0
+      : leaders.streams + Number(leaders.leadsMeta && !leaders.lacksSystemUser);
   const moved = tagsIn(url.moved);
 
   /** Records the state before anything is changed. */
@@ -180,9 +188,9 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
     return { kind: stored.isLifted ? 'lifted' : 'on', until: stored.until };
   }
 
-  function passOver(accounts: readonly AccountId[]): void {
+  function passOver(): void {
     begin();
-    set({ without: [...new Set([...choices.passedOver, ...accounts.map(tagOf)])].join('.') });
+    set({ without: [...new Set([...choices.passedOver, ...(leaders ? tagsOfStaying(leaders) : [])])].join('.') });
   }
 
   async function cancel(): Promise<void> {
@@ -200,6 +208,7 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
   return {
     ...derived,
     consumers,
+    decision,
     /** There is nothing left to prepare, so the page follows the server's replacement instead. */
     isReplacement: isGone || (mode === 'remove' && url.away !== ''),
     domain,
@@ -222,7 +231,7 @@ export function useMaintenance(name: ServerName | null, defaultMode: Maintenance
     passOver,
     /** `null` unless the current server is prepared. */
     mute: choices.prepared?.server === server?.name && impact !== null ? muteOf() : null,
-    chooseMode: (chosen: MaintenanceMode) => set({ mode: chosen }),
+    chooseMode: (next: MaintenanceMode) => set({ mode: next }),
     skip: (servers: readonly ServerName[]) => set({ skip: selectionText(servers) }),
     onBalanced: (count: number | 'skipped') => set({ balanced: String(count) }),
   };

@@ -1,4 +1,5 @@
-import type { StopImpact } from '../../domain/actions/maintenance/stop-impact';
+import type { StopDecision } from '../../domain/actions/maintenance/stop-decision';
+import { describeBlocker, describeDamage } from '../../text/blocker-text';
 import { formatDuration } from '../../text/format';
 import { literal } from '../../text/literal';
 import type { Tone } from '../../ui/tone';
@@ -32,7 +33,7 @@ export function verdictOf(t: Translate, state: MaintenanceState, context: StepCo
   const sentences = describeChecklistStep(t, step, context);
   const plain = (kind: VerdictKind) => ({ kind, tone: stepTone[step.state], sentences });
   if (step.state === 'unknown') return plain('unknown');
-  const stops = impact === null ? [] : describeStopImpact(t, impact, name);
+  const stops = impact === null || state.decision === null ? [] : describeStopImpact(t, state.decision);
   const noAccess = describeMissingAccess(t, state);
   switch (step.id) {
     case 'ready':
@@ -84,16 +85,26 @@ function remarks(t: Translate, { balance, choices, lacksAccess }: MaintenanceSta
   ];
 }
 
-function describeStopImpact(
-  t: Translate,
-  { streams, consumers, stopsMeta }: StopImpact,
-  name: { readonly server: string },
-): readonly string[] {
-  const names = [...streams, ...consumers].map((one) => one.name);
+function describeStopImpact(t: Translate, { server, stops, damaged, remarks }: StopDecision): readonly string[] {
+  const name = { server: literal(server) };
+  const damagedKeys = new Set(damaged.map(({ key }) => key));
+  const stopping = [...stops.streams.filter(({ key }) => !damagedKeys.has(key)), ...stops.consumers];
+  const values = {
+    ...name,
+    names: nameList(
+      t,
+      stopping.map((one) => one.name),
+      maxNamesShown,
+    ),
+  };
+  // With another server away, more may be unavailable than what stops with this one.
+  const isAllWell = damaged.length + remarks.length === 0;
   return [
-    names.length === 0
-      ? t('maintenance:impact.none')
-      : t('maintenance:impact.only', { ...name, names: nameList(t, names, maxNamesShown) }),
-    ...(stopsMeta ? [t('maintenance:impact.meta', name)] : []),
+    ...remarks.map((one) => describeBlocker(t, one)),
+    ...describeDamage(t, server, damaged),
+    stopping.length === 0
+      ? t(isAllWell ? 'maintenance:impact.none' : 'maintenance:impact.noMore', name)
+      : t(isAllWell ? 'maintenance:impact.only' : 'maintenance:impact.also', values),
+    ...(stops.stopsMeta ? [t('maintenance:impact.meta', name)] : []),
   ];
 }

@@ -5,12 +5,10 @@ import { err } from '../../lib/result';
 import { useEvacuationCluster } from '../../state/actions/use-evacuation';
 import { controlRun, useRuns } from '../../state/actions/use-runs';
 import { useEngine } from '../../state/engine/engine-context';
-import { Button } from '../../ui/button';
-import { Dialog } from '../../ui/dialog';
 import { Notice } from '../../ui/notice';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { GuardedButton } from '../guard/guarded-button';
+import { RunDialog } from '../run-dialog';
 import { SpreadPlanView, SpreadProgress } from './spread-views';
 import { useSpreadPlan } from './use-spread-plan';
 
@@ -42,38 +40,23 @@ export function SpreadDialog({ onClose }: { readonly onClose: () => void }) {
     planAgain();
   };
 
+  const phase = run && phaseOfRun(run);
+  const startButton = plan && {
+    children: label,
+    refused: refusal ?? undefined,
+    question: () => ({ action: 'streamMove', summary: label }) as const,
+    onConfirm: () => void start(plan),
+  };
+
   return (
-    <Dialog
-      place="drawer"
+    <RunDialog
       title={t('spread:title')}
-      closeLabel={t('actions:close')}
+      stage={phase === undefined ? 'plan' : phase === 'active' ? 'running' : 'ended'}
+      start={count > 0 ? startButton : null}
+      again={{ label: t(phase === 'idle' ? 'runs:resume' : 'bulk:checkAgain'), isNext: phase === 'idle', plan: again }}
+      controls={run?.controls ?? []}
+      onControl={(control) => void (run && controlRun(engine, run, control))}
       onClose={onClose}
-      actions={
-        <>
-          <Button onClick={onClose}>{t('actions:close')}</Button>
-          {run?.controls.map((control) => (
-            <Button key={control} onClick={() => void controlRun(engine, run, control)}>
-              {t(`runs:control.${control}`)}
-            </Button>
-          ))}
-          {run && phaseOfRun(run) === 'idle' && (
-            <Button look="primary" onClick={again}>
-              {t('runs:resume')}
-            </Button>
-          )}
-          {(!run || phaseOfRun(run) === 'over') && <Button onClick={again}>{t('bulk:checkAgain')}</Button>}
-          {!run && plan && count > 0 && (
-            <GuardedButton
-              look="primary"
-              refused={refusal ?? undefined}
-              question={() => ({ action: 'streamMove', summary: label })}
-              onConfirm={() => void start(plan)}
-            >
-              {label}
-            </GuardedButton>
-          )}
-        </>
-      }
     >
       <div data-testid="spread" data-state={run?.state ?? 'plan'} className="flex flex-col gap-4 wrap-anywhere">
         {run && cluster ? (
@@ -90,6 +73,6 @@ export function SpreadDialog({ onClose }: { readonly onClose: () => void }) {
           </>
         )}
       </div>
-    </Dialog>
+    </RunDialog>
   );
 }

@@ -3,6 +3,7 @@ import type { ReactElement, ReactNode } from 'react';
 import { streamPlace } from '../../domain/base/ids';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
+import { timesOf } from '../../domain/cluster/diagnosis/outage-times';
 import { Siblings } from '../../lib/names/siblings';
 import { describeFinding, findingHeadline } from '../../text/findings/finding-text';
 import { formatList, joinSentences } from '../../text/locale';
@@ -43,7 +44,7 @@ export function IncidentPicture({ headline, problems, liveness }: IncidentPictur
         <div className="px-8">
           <div className="flex flex-wrap items-baseline justify-between gap-x-8">
             <Verdict tone={tone} word={headline.verdict} isPlain />
-            <p className="wall-sentence font-normal whitespace-nowrap">{worst && <Age at={worst.since} />}</p>
+            <p className="wall-sentence font-normal whitespace-nowrap">{worst && <Age at={timesOf(worst).begin} />}</p>
           </div>
           <div className="flex flex-wrap items-baseline gap-x-5">
             <p data-testid="wall-detail" className="wall-sentence line-clamp-2 wrap-anywhere portrait:line-clamp-4">

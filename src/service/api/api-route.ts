@@ -1,12 +1,13 @@
 import { buffer } from 'node:stream/consumers';
 import { may } from '../../contract/contract';
+import { parseJsonText } from '../../domain/config/schema/json-text';
+import { decodeText } from '../../lib/unicode-text';
 import type { Gate } from '../access/gate';
 import { forbidden, noTenants } from '../access/refusals';
 import type { HttpCall } from '../http/place';
 import { sendJson } from '../http/reply';
 import { apiError, type ApiResponse } from './endpoint';
 import { apiPath, endpoints } from './endpoints';
-import { jsonIn } from './json-in';
 import { openApiDocument } from './openapi';
 
 const maxBodyBytes = 64 * 1024;
@@ -37,5 +38,7 @@ async function respond(gate: Gate, call: HttpCall): Promise<ApiResponse> {
   if (asked.method === 'GET') return cluster.calls.api(person, path, Object.fromEntries(target.searchParams));
   if (!(Number(request.headers['content-length'] ?? Infinity) <= maxBodyBytes))
     return apiError(413, `The body needs a Content-Length of at most ${String(maxBodyBytes)} bytes.`);
-  return cluster.calls.api(person, path, jsonIn(await buffer(request)));
+  // This parser limits the depth. Passing a deeper value to the cluster's thread would overflow the stack.
+  const body = parseJsonText(decodeText(await buffer(request)));
+  return cluster.calls.api(person, path, body.ok ? body.value : null);
 }

@@ -167,6 +167,17 @@ describe('the API', patient, () => {
     expect((await ask('viewer', '/streams?acount=ACME')).status).toBe(400);
     expect((await ask('operator', '/maintenance/begin', { server: 'n2' })).status).toBe(400);
     expect((await ask('operator', '/maintenance/end', { server: 'n'.repeat(70_000) })).status).toBe(413);
+    const nested = { method: 'post', headers: { authorization: `Bearer ${tokens['operator']}` } };
+    const body = '['.repeat(30_000) + ']'.repeat(30_000);
+    expect((await fetch(`${url}/api/v1/maintenance/end`, { ...nested, body })).status).toBe(400);
+  });
+
+  it('limits the reads of each person, so that one loop does not lock out the others', async () => {
+    const statusOf = async (person: string) => (await ask(person, '/maintenance')).status;
+    const flood = () => Promise.all(Array.from({ length: 100 }, () => statusOf('administrator')));
+    await expect.poll(flood, { interval: 0, timeout: 30_000 }).toContain(429);
+    const others = await Promise.all(Array.from({ length: 100 }, () => statusOf('operator')));
+    expect(others).not.toContain(429);
   });
 });
 

@@ -10,18 +10,17 @@ import { MaintenanceGate } from '../maintenance/maintenance-gate';
 import { apiError, type ApiResponse } from './endpoint';
 import { endpoints } from './endpoints';
 
-/** Of everyone but tenants, who have their own limits. Each page of a list sorts its rows. */
+/** Of each person but tenants, who have their own limits. Each page of a list sorts its rows. */
 const readRate: Rate = { burst: 500, perSecond: 50 };
 
 /** Responds to the requests that the service has admitted. Reads come from the model, and cost the servers nothing. */
 export class ClusterApi {
   readonly #t = englishTranslator();
   readonly #gate: MaintenanceGate;
-  readonly #reads: Allowance;
+  readonly #reads = new Map<string, Allowance>();
 
   constructor(private readonly cluster: Pick<OpenCluster, 'holder' | 'tenantGuard'>) {
     this.#gate = new MaintenanceGate(cluster.holder, this.#t);
-    this.#reads = new Allowance(readRate, cluster.holder.engine.clock);
   }
 
   async respond(person: Person, path: string, input: unknown): Promise<ApiResponse> {
@@ -30,11 +29,19 @@ export class ClusterApi {
     const asked = endpoints.get(path);
     invariant(asked !== undefined && may(person, asked.needs), 'the route has checked the path and the role');
     const isAdmitted =
-      account === undefined ? asked.method === 'POST' || this.#reads.take() : tenantGuard.take(account, asked.needs);
+      account === undefined
+        ? asked.method === 'POST' || this.#readsOf(person).take()
+        : tenantGuard.take(account, asked.needs);
     if (!isAdmitted) return apiError(429, 'Too many requests.');
     const tenant = account === undefined ? undefined : tenantOf(holder, account);
     if (tenant === null) return apiError(429, 'Too many accounts are being served.');
     tenant?.useModel();
     return asked.respond({ person, source: tenant ?? holder, gate: this.#gate, t: this.#t }, input);
+  }
+
+  #readsOf({ name }: Person): Allowance {
+    const reads = this.#reads.get(name) ?? new Allowance(readRate, this.cluster.holder.engine.clock);
+    this.#reads.set(name, reads);
+    return reads;
   }
 }

@@ -1,5 +1,6 @@
 /** The bodies of `/api/v1`. Fields may be added, but none is renamed or removed. */
 import * as v from 'valibot';
+import { longestGrant } from '../../domain/actions/maintenance/stop-grant';
 import { severities } from '../../domain/cluster/diagnosis/finding';
 import { streamStates } from '../metrics/metrics';
 
@@ -127,7 +128,7 @@ const holder = about(
   'Any text that no other caller uses. Repeat it with each request.',
 );
 
-export const maxGrantSeconds = 24 * 3600;
+export const maxGrantSeconds = longestGrant / 1000;
 
 export const beginRequest = v.strictObject({
   server,
@@ -135,6 +136,7 @@ export const beginRequest = v.strictObject({
   accept: about(v.optional(v.array(v.string()), []), 'STREAM or ACCOUNT/STREAM, which may stop, with its consumers.'),
   acceptAll: about(v.optional(v.boolean(), false), 'Any stream or consumer may stop, and so may the meta group.'),
   acceptElections: about(v.optional(v.boolean(), false), 'Leaders that cannot be moved may stay.'),
+  acceptMetaElection: about(v.optional(v.boolean(), false), 'Without a system user, the meta leader may stay.'),
   seconds: about(
     v.optional(v.pipe(whole, v.minValue(1), v.maxValue(maxGrantSeconds)), 3600),
     'How long the grant and the mute last.',

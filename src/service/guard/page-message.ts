@@ -27,6 +27,7 @@ const history = shape<HistoryQuery>({
 });
 
 const filter = shape<TopicFilter>({
+  server: v.exactOptional(server),
   stream: v.exactOptional(anyStream),
   consumer: v.exactOptional(text),
   run: v.exactOptional(text),

@@ -1,28 +1,22 @@
-/** What the gate makes of one view of the cluster. */
+/** What the gate makes of the engine's decision, for the terms of one script. */
 import { planLeadersOff, stepsOfPlan } from '../../domain/actions/leaders/leaders';
-import { consumerBlockers } from '../../domain/actions/maintenance/blockers';
 import { isPictureCurrent } from '../../domain/actions/maintenance/current-picture';
 import { recoveryBlockers } from '../../domain/actions/maintenance/recovery';
-import { healthyStep } from '../../domain/actions/maintenance/rolling-restart';
-import { startRiskOf } from '../../domain/actions/maintenance/start-risk';
-import { leadersStep } from '../../domain/actions/maintenance/steps';
-import { isHeldBy, type StopGrant } from '../../domain/actions/maintenance/stop-grant';
-import { stopImpactOf, type StopImpact } from '../../domain/actions/maintenance/stop-impact';
+import { blockersFor, type StopDecision } from '../../domain/actions/maintenance/stop-decision';
+import type { NamedImpact } from '../../domain/actions/maintenance/stop-impact';
 import { evacuationClusterOf, type EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
-import { leaderOf, peersOf } from '../../domain/actions/preconditions/group';
-import { compare } from '../../domain/base/count';
+import type { SequenceStep } from '../../domain/actions/steps/run-steps';
 import { serverName, streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { ConsumerModel, ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isInService } from '../../domain/cluster/model/presence';
 import { reachableAmong } from '../../domain/cluster/model/reachable';
 import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
-import { isBulk, phaseOfRun, type Run } from '../../domain/runs/run';
 import { levelOf } from '../../domain/session/access/levels';
 import { isReadOnlyUser } from '../../domain/session/access/rights';
 import type { EngineView } from '../../engine/session/engine-view';
 import type { SessionHolder } from '../../engine/session/session-holder';
 import { err, ok, type Result } from '../../lib/result';
-import { describeBlocker } from '../../text/blocker-text';
+import { describeBlocker, describeDamage, describeWaysOn } from '../../text/blocker-text';
 import { describeFinding } from '../../text/findings/finding-text';
 import { literal } from '../../text/literal';
 import { nameList } from '../../text/name-list';
@@ -41,7 +35,7 @@ export interface GateScene {
   readonly cluster: EvacuationCluster;
   readonly consumers: readonly ConsumerModel[];
   readonly server: ServerModel;
-  readonly grant: StopGrant | null;
+  readonly decision: StopDecision;
 }
 
 /** Fails unless the picture is complete and current. */
@@ -57,84 +51,78 @@ export function sceneOf(
     );
   if (identity.readOnly === true || isReadOnlyUser(identity)) return err(refused('This service is read-only.'));
   const { model } = view;
-  const grants = view.rows('stopGrant');
-  if (!isPictureCurrent(model) || grants === null || !view.hasJudged)
-    return err(waiting('Conclave is still reading the cluster.'));
+  if (!isPictureCurrent(model) || !view.hasJudged) return err(waiting('Conclave is still reading the cluster.'));
   const server = model.servers.get(serverName(name));
-  if (server === undefined) {
+  const [decision] = view.rows('stopDecision', { server: serverName(name) })?.values() ?? [];
+  if (server === undefined || decision === undefined) {
     const reason = `No server named ${literal(name)} is responding or listed in the meta group.`;
     return err(countUnnamedServers(model) > 0 ? waiting(reason) : refused(reason));
   }
   if (model.summary.alone.includes(server.name))
     return err(refused(`${literal(name)} is a standalone server, so no other can take over from it.`));
-  const [grant = null] = grants.values();
-  return ok({ view, server, grant, cluster: evacuationClusterOf(model), consumers: [...model.consumers.values()] });
+  return ok({ view, server, decision, cluster: evacuationClusterOf(model), consumers: [...model.consumers.values()] });
 }
 
-/** What stops with the server, if nothing but its leaders is in the way. */
-export function judgeStop(t: Translate, scene: GateScene, request: BeginRequest): Result<StopImpact, GateAnswer> {
-  const { view, cluster, consumers, server, grant } = scene;
+/** Why the server cannot stop, apart from its leaders. `null`: nothing else is in the way. */
+export function judgeStop(t: Translate, scene: GateScene, request: BeginRequest): GateAnswer | null {
+  const { server, decision } = scene;
   const name = literal(server.name);
-  if (grant !== null && !isHeldBy(grant, server.name, request.holder)) {
-    const advice =
-      'If that was abandoned, run "conclave maintenance end" for its server, or "cancel" if it was not stopped.';
-    return err(waiting(describeBlocker(t, { kind: 'granted', grant }), advice));
-  }
-  if (!isInService(server.presence)) return err(waiting(`${name} is not in service.`));
-  const run = [...(view.rows('runs')?.values() ?? [])].find(changesGroups);
-  if (run !== undefined) {
-    const { done, of } = run.progress;
-    return err(
-      waiting(`${run.task.kind === 'leaders' ? 'Moving leaders' : 'A run is changing streams'}: ${done} of ${of}.`),
-    );
-  }
-  const blockers = [
-    ...healthyStep(cluster, server.domain, server).blockers,
-    ...consumerBlockers(cluster, consumers, server.domain),
-  ];
-  if (blockers.length > 0) return err(waiting(...blockers.map((one) => describeBlocker(t, one))));
-  const risk = startRiskOf([...(view.rows('incidents')?.values() ?? [])], server.name);
-  if (risk !== undefined) return err(refused(`${name} may not start again: ${describeFinding(t, risk).title}.`));
-  const impact = stopImpactOf(cluster, consumers, server);
-  if (!impact.isComplete) return err(waiting(`It is unknown what would stop with ${name}.`));
-  const reasons = request.acceptAll ? [] : unaccepted(t, scene, impact, request.accept);
-  return reasons.length > 0 ? err(refused(...reasons)) : ok(impact);
+  const blockers = blockersFor(decision, request.holder);
+  const [first] = blockers;
+  if (first?.kind === 'granted') return waiting(describeBlocker(t, first), ifAbandoned);
+  if (first?.kind === 'grantUnreadable') return waiting(describeBlocker(t, first), ifUnreadable(name));
+  if (!isInService(server.presence)) return waiting(`${name} is not in service.`);
+  if (blockers.length > 0)
+    return waiting(...blockers.map((one) => describeBlocker(t, one)), ...describeWaysOn(t, blockers));
+  if (decision.startRisk !== null)
+    return refused(`${name} may not start again: ${describeFinding(t, decision.startRisk).title}.`, ifExpiring);
+  const reasons = request.acceptAll ? [] : unaccepted(t, scene, request.accept);
+  return reasons.length > 0 ? refused(...reasons) : null;
 }
 
-/** Between two of its steps, the cluster looks at rest. */
-function changesGroups(run: Run): boolean {
-  const { task } = run;
-  const isChange = isBulk(task) || ['leaders', 'evacuation', 'spread'].includes(task.kind);
-  return phaseOfRun(run) === 'active' && (task.kind === 'verification' ? task.movesLeaders : isChange);
-}
+const ifAbandoned =
+  'If that was abandoned, run "conclave maintenance end" for its server, or "cancel" if it was not stopped.';
+const ifExpiring = 'Renew the operator JWT in its configuration first.';
+const ifUnreadable = (name: string) =>
+  `Once you are sure that nobody is about to stop a server, run "conclave maintenance cancel ${name}".`;
 
-function unaccepted(t: Translate, scene: GateScene, impact: StopImpact, accept: readonly string[]): readonly string[] {
+function unaccepted(t: Translate, scene: GateScene, accept: readonly string[]): readonly string[] {
+  const { stops } = scene.decision;
   const isOpen = (key: StreamKey) => {
     const { account, name } = streamPlace(key);
     return ![name, `${account}/${name}`, pathOf(scene, key)].some((one) => accept.includes(one));
   };
   const reasons = describeStop(t, scene, {
-    ...impact,
-    streams: impact.streams.filter(({ key }) => isOpen(key)),
-    consumers: impact.consumers.filter(({ stream }) => isOpen(stream)),
+    ...stops,
+    streams: stops.streams.filter(({ key }) => isOpen(key)),
+    consumers: stops.consumers.filter(({ stream }) => isOpen(stream)),
   });
-  const flags = impact.stopsMeta ? '--accept-all' : '--accept ACCOUNT/STREAM or --accept-all';
+  const flags = stops.stopsMeta ? '--accept-all' : '--accept ACCOUNT/STREAM or --accept-all';
   return reasons.length > 0 ? [...reasons, `To stop it anyway, add ${flags}.`] : [];
 }
 
 export function describeStop(
   t: Translate,
   scene: GateScene,
-  { streams, consumers, stopsMeta }: StopImpact,
+  { streams, consumers, stopsMeta }: NamedImpact,
 ): readonly string[] {
   const server = literal(scene.server.name);
   const listed = (label: string, names: readonly string[]) =>
     names.length === 0 ? [] : [`${label}: ${nameList(t, names, maxNamesShown)}.`];
-  const inMemory = streams.filter(({ config, replicas }) => config?.storage === 'memory' && replicas.length === 1);
+  const damagedKeys = new Set(scene.decision.damaged.map(({ key }) => key));
+  const inMemory = streams.filter(({ key }) => {
+    const stream = scene.view.model.streams.get(key);
+    return stream?.config?.storage === 'memory' && stream.replicas.length === 1;
+  });
   return [
     ...listed(
       `Streams that stop with ${server}`,
-      streams.map(({ key }) => pathOf(scene, key)),
+      streams.filter(({ key }) => !damagedKeys.has(key)).map(({ key }) => pathOf(scene, key)),
+    ),
+    ...describeDamage(
+      t,
+      scene.server.name,
+      streams.filter(({ key }) => damagedKeys.has(key)),
     ),
     ...listed(
       'In its memory alone, and so lost',
@@ -153,38 +141,48 @@ function pathOf({ view }: GateScene, key: StreamKey): string {
   return `${view.model.accounts.get(account)?.name ?? account}/${name}`;
 }
 
-/** The replicated groups that the server leads, and the step-downs of those that Conclave can move. */
-export function leadersOn({ cluster, consumers, server }: GateScene) {
+/** Why leaders that Conclave lacks the access to move may not stay. `null`: there are none, or the script accepts them. */
+export function judgeAccess(
+  t: Translate,
+  { decision, view, server }: GateScene,
+  request: BeginRequest,
+): GateAnswer | null {
+  if (request.acceptElections) return null;
+  const names = decision.leaders.inaccessible.map((id) => view.model.accounts.get(id)?.name ?? id);
+  const ofAccounts = [
+    t('maintenance:leaders.noAccess', { accounts: nameList(t, names, names.length) }),
+    `Give the service an --account-context. ${orElections}`,
+  ];
+  const ofMeta = [
+    t('maintenance:leaders.noSystemUser', { server: literal(server.name) }),
+    'Give the service a system user. To accept that one election instead, add --accept-meta-election.',
+  ];
+  const reasons = [
+    ...(names.length > 0 ? ofAccounts : []),
+    ...(decision.leaders.lacksSystemUser && !request.acceptMetaElection ? ofMeta : []),
+  ];
+  return reasons.length > 0 ? refused(...reasons) : null;
+}
+
+export const orElections = 'To leave them to elections when the server stops, add --accept-elections.';
+
+/** The step-downs of the leaders that Conclave can move off the server. */
+export function stepDownsOn({ cluster, consumers, server, decision }: GateScene): readonly SequenceStep[] {
   const isReached = reachableAmong(cluster.accounts);
   const plan = planLeadersOff({ ...cluster, consumers, isReached, rateOf: () => null }, server.name);
-  const led = [...cluster.streams, ...consumers].filter(
-    (one) => one.replicas.length > 1 && leaderOf(one) === server.name,
-  );
-  return {
-    count: led.length + Number(server.metaRole === 'leader'),
-    steps: stepsOfPlan(plan, cluster, server.name),
-    inaccessible: leadersStep(cluster, server, isReached, consumers).inaccessible,
-  };
+  return stepsOfPlan(plan, decision.leaders.lacksSystemUser ? { ...cluster, metas: [] } : cluster, server.name);
 }
 
-/** Succeeds once the server has restarted and caught up. */
-export function judgeReturn(t: Translate, scene: GateScene): Result<GateScene, GateAnswer> {
-  const { cluster, consumers, server, grant } = scene;
+/** What the server lacks to have restarted and caught up. `null`: nothing. */
+export function judgeReturn(t: Translate, { cluster, consumers, server, decision }: GateScene): GateAnswer | null {
+  const { grant } = decision;
+  const name = literal(server.name);
+  if (grant === 'unreadable') return waiting(describeBlocker(t, { kind: 'grantUnreadable' }), ifUnreadable(name));
   // A stop that was only requested may still come.
   if (grant?.server === server.name && grant.process === server.id && isInService(server.presence))
-    return err(
-      waiting(`${literal(server.name)} has not restarted yet. If it will not, run "conclave maintenance cancel".`),
-    );
-  const blockers = recoveryBlockers(cluster, consumers, server);
-  return blockers.length > 0 ? err(waiting(...blockers.map((one) => describeBlocker(t, one)))) : ok(scene);
-}
-
-/** One poll cannot tell a replica that has just stopped from messages in flight. Each must have what its leader had before. */
-export function judgeProgress(t: Translate, before: GateScene, after: GateScene): Result<GateScene, GateAnswer> {
-  const streams = after.cluster.streams.filter((stream) => {
-    const wanted = before.view.model.streams.get(stream.key)?.state?.lastSeq ?? 0;
-    const isBehind = stream.replicas.some(({ state }) => state !== null && compare(state.lastSeq, wanted) < 0);
-    return isBehind && peersOf(stream).includes(after.server.name);
-  });
-  return streams.length > 0 ? err(waiting(describeBlocker(t, { kind: 'notWhole', streams }))) : ok(after);
+    return waiting(`${name} has not restarted yet. If it will not, run "conclave maintenance cancel".`);
+  const behind = decision.behind.length > 0 ? [{ kind: 'notWhole', streams: decision.behind } as const] : [];
+  const found = recoveryBlockers(cluster, consumers, server);
+  const blockers = found.length > 0 ? found : behind;
+  return blockers.length > 0 ? waiting(...blockers.map((one) => describeBlocker(t, one))) : null;
 }

@@ -1,12 +1,14 @@
 import * as v from 'valibot';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
+import { serverName } from '../../domain/base/ids';
+import { localMs } from '../../domain/base/time';
 import type { EngineDeps } from '../../engine/deps';
-import { memoryDocumentStore } from '../../engine/storage/document-store';
+import { damagedDocument, memoryDocumentStore } from '../../engine/storage/document-store';
 import { memoryKnownClusterStore } from '../../engine/storage/known-cluster-store';
 import { at } from '../../testing/builders';
 import { heldSession } from '../../testing/engine/held-session';
-import { fakeClock } from '../../testing/fakes/fake-clock';
+import { fakeClock, type FakeClock } from '../../testing/fakes/fake-clock';
 import { addStream, generateCluster, nodeOf, restart } from '../../testing/scripted-server/cluster';
 import { englishTranslator } from '../../text/english';
 import { beginRequest, type GateBody } from '../api/schemas';
@@ -14,13 +16,17 @@ import { MaintenanceGate } from './maintenance-gate';
 
 const person = { name: 'deploy', role: 'operator' } as const;
 
-async function service(deps: Partial<EngineDeps> = {}) {
+async function service(depsOf: (clock: FakeClock) => Partial<EngineDeps> = () => ({})) {
   const clock = fakeClock(at(0));
   const cluster = generateCluster({ servers: 5, streams: 0, accounts: ['APP'], now: () => clock.now() });
   const orders = addStream(cluster, 'APP', 'ORDERS', ['n5', 'n2', 'n3'], { consumers: ['worker'] });
   const disk = { clusters: memoryKnownClusterStore(), documents: memoryDocumentStore() };
   const start = async () => {
-    const held = heldSession(cluster, clock, [], { ...disk, commands: () => Promise.resolve(createCommands), ...deps });
+    const held = heldSession(cluster, clock, [], {
+      ...disk,
+      commands: () => Promise.resolve(createCommands),
+      ...depsOf(clock),
+    });
     held.signIn();
     onTestFinished(() => {
       held.holder.stop();
@@ -34,7 +40,7 @@ async function service(deps: Partial<EngineDeps> = {}) {
     (step: 'begin' | 'end' | 'cancel') =>
     async (server: string, more = {}) => {
       const answers: GateBody[] = [];
-      const request = v.parse(beginRequest, { server, holder: server, ...more });
+      const request = { ...v.parse(beginRequest, { server, holder: server }), ...more };
       void running.gate[step](person, request).then((answer) => answers.push(answer));
       while (answers.length === 0) await clock.advance(100);
       return `${answers[0]!.state}: ${answers[0]!.reasons.join(' ')}`;
@@ -42,9 +48,11 @@ async function service(deps: Partial<EngineDeps> = {}) {
   return {
     ...{ cluster, orders, begin: ask('begin'), end: ask('end'), cancel: ask('cancel') },
     pass: (seconds: number) => clock.advance(seconds * 1000),
+    disk,
     view: () => running.holder.view!,
-    restartService: async () => {
+    restartService: async (meanwhile?: () => Promise<void>) => {
       running.holder.stop();
+      await meanwhile?.();
       running = await start();
     },
   };
@@ -92,8 +100,41 @@ describe('the grant', () => {
     expect(view().rows('stopGrant')?.size).toBe(0);
   });
 
+  it('is not freed by a jump of the date', async () => {
+    let skew = 0;
+    const { begin, pass } = await service((clock) => ({ clock: { ...clock, now: () => localMs(clock.now() + skew) } }));
+    await begin('n2');
+    skew = 2 * 3_600_000;
+    await pass(40);
+    expect(await begin('n3')).toMatch(/^waiting: n2 is in maintenance/);
+  });
+
+  it('that cannot be read keeps every server running, until a person cancels it', async () => {
+    const { begin, cancel, end, disk, restartService } = await service();
+    const write = vi.spyOn(disk.documents, 'write');
+    await begin('n2');
+    const [cluster, kind] = write.mock.calls.find(([, { name }]) => name === 'maintenance')!;
+    await restartService(() => disk.documents.write(cluster, kind, damagedDocument));
+    expect(await begin('n3')).toMatch(/^waiting: The stored grant cannot be read.*maintenance cancel n3/);
+    expect(await end('n2')).toMatch(/^waiting: The stored grant/);
+    // A script that gives up cancels under its own name.
+    await cancel('n3');
+    expect(await begin('n3')).toMatch(/^waiting: The stored grant/);
+    expect(await cancel('n3', { holder: undefined })).toMatch(/^done/);
+    expect(await begin('n3')).toMatch(/^done/);
+  });
+
+  it('is in the model for as long as it binds', async () => {
+    const { begin, cancel, view } = await service();
+    const granted = () => view().model.servers.get(serverName('n2'))?.granted?.to;
+    await begin('n2');
+    expect(granted()).toBe('script');
+    await cancel('n2');
+    expect(granted()).toBeUndefined();
+  });
+
   it('is not given while the state folder cannot be written', async () => {
-    const { begin } = await service({ stateFault: () => 'ENOSPC' });
+    const { begin } = await service(() => ({ stateFault: () => 'ENOSPC' }));
     expect(await begin('n2')).toMatch(/^waiting: The grant cannot be/);
   });
 });

@@ -1,29 +1,34 @@
 import { freshRound } from '../../commands/fresh-round';
 import type { OpName, Ops } from '../../contract/contract';
-import type { StopGrant } from '../../domain/actions/maintenance/stop-grant';
-import { assetsOf, type StopImpact } from '../../domain/actions/maintenance/stop-impact';
+import { areRoutesCurrent } from '../../domain/actions/maintenance/current-picture';
+import { unknownHolder, type StopGrant } from '../../domain/actions/maintenance/stop-grant';
+import { assetsOf } from '../../domain/actions/maintenance/stop-impact';
+import { inFlightFor } from '../../domain/actions/maintenance/write-marks';
+import { serverName } from '../../domain/base/ids';
 import { localMs, type DurationMs, type LocalMs } from '../../domain/base/time';
+import { isSameTask } from '../../domain/runs/run';
 import type { Person } from '../../domain/session/access/roles';
 import { sessionDispatch } from '../../engine/dispatch';
 import { ActionsModule } from '../../engine/modules/actions/module';
 import { MaintenanceModule } from '../../engine/modules/maintenance/module';
 import type { SessionHolder } from '../../engine/session/session-holder';
-import { err, ok, type Result } from '../../lib/result';
+import { err, type Result } from '../../lib/result';
 import { Serial } from '../../lib/serial';
 import { sleep } from '../../lib/waiting';
+import { describeBlocker } from '../../text/blocker-text';
 import { literal } from '../../text/literal';
-import { nameList } from '../../text/name-list';
 import type { Translate } from '../../text/translator';
 import { grantJson } from '../api/rows';
 import type { BeginRequest, EndRequest, GateBody } from '../api/schemas';
 import {
   describeStop,
-  judgeProgress,
+  judgeAccess,
   judgeReturn,
   judgeStop,
-  leadersOn,
+  orElections,
   refused,
   sceneOf,
+  stepDownsOn,
   waiting,
   type GateAnswer,
   type GateScene,
@@ -31,8 +36,6 @@ import {
 
 /** A script that has not asked for this long has ended (ms). */
 const patience: DurationMs = 15_000;
-/** A follower that keeps up stores a message within this time of its leader (ms). */
-const inFlightFor: DurationMs = 1000;
 /** Runs in a row that leave no fewer leaders, after which those count as unmovable. */
 const maxFruitlessRuns = 3;
 
@@ -77,14 +80,21 @@ export class MaintenanceGate {
   cancel(person: Person, request: EndRequest): Promise<GateBody> {
     return this.#answer(async () => {
       if (this.#turn && isSameScript(this.#turn, request)) this.#turn = null;
-      const isHeld = this.#held !== undefined && isSameScript(this.#held, request);
+      const isHeld =
+        this.#held === undefined
+          ? this.#grants?.isGrantUnreadable && !request.holder
+          : isSameScript(this.#held, request);
       const reason = isHeld ? `The maintenance of ${literal(request.server)} is cancelled.` : 'There is no such grant.';
       return (await this.#free(person, request, true)) ? { state: 'done', reasons: [reason] } : notStored;
     });
   }
 
+  get #grants(): MaintenanceModule | undefined {
+    return this.holder.session?.modules?.get(MaintenanceModule);
+  }
+
   get #held(): StopGrant | undefined {
-    return this.holder.session?.modules?.get(MaintenanceModule).grant;
+    return this.#grants?.grant;
   }
 
   get #now(): LocalMs {
@@ -92,54 +102,68 @@ export class MaintenanceGate {
   }
 
   #answer(step: () => Promise<GateAnswer>): Promise<GateBody> {
-    this.#watchConsumers();
+    this.#watch();
     return this.#requests.run(async () => ({ ...(await step()), grant: grantJson(this.#held) }));
   }
 
-  /** Judges the latest model and, if that is good, one that is read now: a server may have died since the last poll. */
-  async #confirm<Value>(
+  /**
+   * Judges the latest model and, if that is good, one that is read now: a server may have died since the last poll. It reads
+   * twice, so that the decision sees whether each replica keeps up. `judge` resolves with `null` if it has no objection.
+   */
+  async #confirm(
     { server }: EndRequest,
-    judge: (scene: GateScene) => Promise<Result<Value, GateAnswer>>,
-  ): Promise<Result<Value, GateAnswer>> {
-    const latest = sceneOf(this.holder, server);
-    const judged = latest.ok ? await judge(latest.value) : latest;
-    if (!judged.ok) return judged;
-    const before = await this.#readNow(server);
+    judge: (scene: GateScene) => Promise<GateAnswer | null>,
+  ): Promise<Result<GateScene, GateAnswer>> {
+    const judged = async (scene: Result<GateScene, GateAnswer>) => {
+      const objection = scene.ok ? await judge(scene.value) : null;
+      return objection === null ? scene : err(objection);
+    };
+    const model = this.holder.view?.model;
+    if (model?.link === 'live' && !areRoutesCurrent(model)) await this.#grants?.readAgain();
+    const latest = await judged(sceneOf(this.holder, server));
+    const before = latest.ok ? await this.#readNow(server) : latest;
     if (!before.ok) return before;
     await sleep(this.holder.engine.clock, inFlightFor);
-    const after = await this.#readNow(server);
-    const steady = after.ok ? judgeProgress(this.t, before.value, after.value) : after;
-    return steady.ok ? judge(steady.value) : steady;
+    return judged(await this.#readNow(server));
   }
 
   async #readNow(server: string): Promise<Result<GateScene, GateAnswer>> {
     const deps = this.holder.session?.modules?.get(ActionsModule).commandDeps();
-    await this.#ask(null, 'refresh', null);
+    await this.#grants?.readAgain();
     const isLate = deps !== undefined && (await freshRound(deps, { kind: 'meta' })) === null;
     return isLate ? err(waiting('A server is late.')) : sceneOf(this.holder, server);
   }
 
-  async #prepare(person: Person, scene: GateScene, request: BeginRequest): Promise<Result<SafeStop, GateAnswer>> {
-    const impact = judgeStop(this.t, scene, request);
-    if (!impact.ok) return impact;
-    const { count, steps, inaccessible } = leadersOn(scene);
-    if (inaccessible.length > 0 && !request.acceptElections) {
-      const names = inaccessible.map((id) => scene.view.model.accounts.get(id)?.name ?? id);
-      const problem = this.t('maintenance:leaders.noAccess', { accounts: nameList(this.t, names, names.length) });
-      return err(refused(problem, `Give the service an --account-context. ${orElections}`));
-    }
+  async #prepare(person: Person, scene: GateScene, request: BeginRequest): Promise<GateAnswer | null> {
+    const { leaders, leaderRun } = scene.decision;
+    if (leaderRun !== null) return waiting(`Moving leaders: ${leaderRun.done} of ${leaderRun.of}.`);
+    const objection = judgeStop(this.t, scene, request) ?? judgeAccess(this.t, scene, request);
+    if (objection !== null) return objection;
     const turn = this.#takeTurn(request);
-    if (!isSameScript(turn, request)) return err(waiting(`Another script is preparing ${literal(turn.server)}.`));
+    if (!isSameScript(turn, request)) return waiting(`Another script is preparing ${literal(turn.server)}.`);
+    if (leaders.state === 'unknown') return waiting(describeBlocker(this.t, { kind: 'reading' }));
+    if (leaders.state !== 'open') return null;
+    const count = leaders.streams + Number(leaders.leadsMeta);
     if (count < turn.fewestLeaders) Object.assign(turn, { fewestLeaders: count, fruitlessRuns: 0 });
-    if (steps.length > 0 && turn.fruitlessRuns < maxFruitlessRuns) {
-      turn.fruitlessRuns += 1;
-      await this.#ask(person, 'moveLeaders', { server: scene.server.name, steps });
-      return err(waiting(`Moving leaders: 0 of ${steps.length}.`));
-    }
-    if (count === 0 || request.acceptElections) return ok({ scene, impact: impact.value, leaders: count });
-    if (steps.length === 0) return err(waiting(`Leaders that no peer can take over yet: ${count}.`));
+    if (turn.fruitlessRuns >= maxFruitlessRuns) return this.#giveUp(count, request);
+    turn.fruitlessRuns += 1;
+    const steps = stepDownsOn(scene);
+    await this.#ask(person, 'moveLeaders', { server: scene.server.name, steps });
+    return waiting(`Moving leaders: 0 of ${steps.length}.`);
+  }
+
+  /** If a leader has stepped down and won again, its peers cannot elect each other. Nor could they after the stop. */
+  #giveUp(count: number, { server, acceptElections }: BeginRequest): GateAnswer | null {
+    const { view } = this.holder;
+    const runs = [...(view?.rows('runs')?.values() ?? [])];
+    const latest = runs.findLast(({ task }) => isSameTask(task, { kind: 'leaders', server: serverName(server) }));
+    const steps = [...(view?.rows('runSteps', { run: latest?.id ?? '' })?.values() ?? [])];
+    const hasReturned = steps.some(({ outcome }) => outcome === 'verified' || outcome === 'notVerified');
+    if (acceptElections && !hasReturned) return null;
     this.#turn = null;
-    return err(refused(`Leaders that could not be moved: ${count}. Runs in the console says why.`, orElections));
+    const problem = `Leaders that could not be moved: ${count}. Runs in the console says why.`;
+    const advice = `They return to ${literal(server)} after each step-down. Check the routes between the other servers.`;
+    return refused(problem, hasReturned ? advice : orElections);
   }
 
   #takeTurn({ server, holder }: BeginRequest): Turn {
@@ -148,21 +172,19 @@ export class MaintenanceGate {
     return this.#turn;
   }
 
-  async #grant(
-    person: Person,
-    { scene, impact, leaders }: SafeStop,
-    { holder, seconds }: BeginRequest,
-  ): Promise<GateAnswer> {
-    const server = scene.server.name;
+  async #grant(person: Person, scene: GateScene, { holder, seconds }: BeginRequest): Promise<GateAnswer> {
+    const { server, stops, leaders, remarks } = scene.decision;
+    const staying = leaders.streams + leaders.staying + Number(leaders.leadsMeta);
     const until = localMs(this.#now + seconds * 1000);
     const change = await this.#ask(person, 'takeStopGrant', { server, holder, until });
     if (change !== 'done') return change === 'taken' ? waiting('Another maintenance has just begun.') : notStored;
     this.#turn = null;
-    const mute = { reason: this.t('maintenance:mute.reason'), until, assets: assetsOf(impact) };
+    const mute = { reason: this.t('maintenance:mute.reason'), until, assets: assetsOf(stops) };
     const isMuted = (await this.#ask(person, 'triage', { server, mute })) !== undefined;
     const reasons = [
-      ...describeStop(this.t, scene, impact),
-      ...(leaders > 0 ? [`Leaders that stay until it stops: ${leaders}.`] : []),
+      ...remarks.map((one) => describeBlocker(this.t, one)),
+      ...describeStop(this.t, scene, stops),
+      ...(staying > 0 ? [`Leaders that stay until it stops: ${staying}.`] : []),
       ...(isMuted ? [] : ['Its incident could not be muted.']),
       `Safe to stop ${literal(server)}.`,
     ];
@@ -171,6 +193,11 @@ export class MaintenanceGate {
 
   /** Resolves with whether the script holds no grant any more. */
   async #free(person: Person, request: EndRequest, isCancelled: boolean): Promise<boolean> {
+    // A script that cancels its own request names its holder, and must not free what may be someone else's.
+    if (this.#grants?.isGrantUnreadable && isCancelled && request.holder === undefined) {
+      const unknown = { server: serverName(request.server), holder: unknownHolder, isCancelled };
+      return (await this.#ask(person, 'returnStopGrant', unknown)) === 'done';
+    }
     const grants = this.holder.view?.rows('stopGrant');
     if (!grants) return false;
     const [grant] = grants.values();
@@ -180,16 +207,16 @@ export class MaintenanceGate {
   }
 
   /** As this person's page would, with the same audit entries. `undefined`: it has failed. */
-  async #ask<Name extends OpName>(person: Person | null, op: Name, args: Ops[Name]['args']): Promise<unknown> {
+  async #ask<Name extends OpName>(person: Person, op: Name, args: Ops[Name]['args']): Promise<unknown> {
     const { signal } = new AbortController();
-    const service = person && { person: person.name, openDownload: noDownloads };
+    const service = { person: person.name, openDownload: noDownloads };
     const answer = await sessionDispatch(this.holder, { closed: signal, service })(op, args, { signal, sent: ignore });
     return answer.ok ? answer.value : undefined;
   }
 
-  /** Consumers are polled more often for as long as scripts ask. */
-  #watchConsumers(): void {
-    const watched = () => [{ topic: 'consumers', filter: {} }] as const;
+  /** Consumers and routes are polled more often for as long as scripts ask. */
+  #watch(): void {
+    const watched = () => [{ topic: 'stopDecision', filter: {} }] as const;
     const leave = this.holder.join({
       board: { show: ignore, restart: ignore, watched },
       post: ignore,
@@ -205,13 +232,6 @@ export class MaintenanceGate {
   }
 }
 
-interface SafeStop {
-  readonly scene: GateScene;
-  readonly impact: StopImpact;
-  readonly leaders: number;
-}
-
-const orElections = 'To leave them to elections when the server stops, add --accept-elections.';
 const notStored = waiting('The grant cannot be read or stored. Check the state folder of the service.');
 const ignore = () => undefined;
 

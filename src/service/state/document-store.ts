@@ -1,17 +1,20 @@
 import { join } from 'node:path';
 import * as v from 'valibot';
-import type { DocumentKind, DocumentStore } from '../../engine/storage/document-store';
+import { damagedDocument, type DocumentKind, type DocumentStore } from '../../engine/storage/document-store';
 import { Serial } from '../../lib/serial';
 import { folderClosed } from './files';
-import { readJsonFile } from './json-file';
-import { replaceOrHold } from './replace-file';
+import { parseJson, readJsonFile } from './json-file';
+import { readStateFile, replaceOrHold } from './replace-file';
 import { safeName } from './safe-name';
+
+const document = v.object({ value: v.unknown() });
 
 /** Keeps each document in a file of its own, in a folder for each cluster. */
 export class FileDocumentStore implements DocumentStore {
   readonly #folder: string;
   readonly #warn: (text: string) => void;
   readonly #serial = new Serial();
+  readonly #reported = new Set<string>();
 
   constructor(folder: string, warn: (text: string) => void) {
     this.#folder = folder;
@@ -19,9 +22,9 @@ export class FileDocumentStore implements DocumentStore {
   }
 
   read(cluster: string, kind: DocumentKind): Promise<unknown> {
-    const document = v.object({ value: v.unknown() });
-    return this.#serial.run(
-      async () => (await readJsonFile(this.#path(cluster, kind), document, this.#warn))?.value ?? null,
+    const path = this.#path(cluster, kind);
+    return this.#serial.run(async () =>
+      kind.mustBeKnown ? this.#readInPlace(path) : ((await readJsonFile(path, document, this.#warn))?.value ?? null),
     );
   }
 
@@ -31,6 +34,16 @@ export class FileDocumentStore implements DocumentStore {
 
   close(): Promise<void> {
     return this.#serial.close(folderClosed);
+  }
+
+  async #readInPlace(path: string): Promise<unknown> {
+    const file = await readStateFile(path);
+    const content = file === null ? { value: null } : parseJson(file.text, document);
+    if (content !== null) return content.value;
+    if (!this.#reported.has(path))
+      this.#warn(`${path} is damaged. What it held counts as unknown until it is replaced.`);
+    this.#reported.add(path);
+    return damagedDocument;
   }
 
   #path(cluster: string, { name, version }: DocumentKind): string {

@@ -2,7 +2,7 @@ import { useRef, useState } from 'react';
 import type { Ops } from '../../contract/contract';
 import type { SequenceStepState } from '../../domain/actions/steps/run-steps';
 import type { Outcome } from '../../domain/actions/commands/command';
-import { phaseOfRun } from '../../domain/runs/run';
+import { phaseOfRun, type RunControl } from '../../domain/runs/run';
 import { err, ok, type Result } from '../../lib/result';
 import type { EngineClient } from '../engine/engine-client';
 import { useEngine } from '../engine/engine-context';
@@ -43,11 +43,13 @@ export function useSequence() {
     return answer.ok && follow(engine, answer.value, setProgress);
   }
 
-  const stop = () =>
-    void started.current?.then((run) => run && engine.request('controlRun', { ...run, control: 'cancel' }));
+  const control = (asked: RunControl) =>
+    void started.current?.then((run) => run && engine.request('controlRun', { ...run, control: asked }));
   const run: SequenceProgress | null =
     progress?.ended === false && isLost ? { ...progress, trouble: 'lost' } : progress;
-  return { id, run, start, stop, reset: () => setProgress(null) };
+  const stage = run === null ? 'plan' : run.ended ? 'ended' : 'running';
+  const controls: readonly RunControl[] = stage === 'running' ? ['pause', 'cancel'] : [];
+  return { id, run, start, reset: () => setProgress(null), dialog: { stage, controls, onControl: control } as const };
 }
 
 /** Announces each action as this page's own, until the run is no longer active. */

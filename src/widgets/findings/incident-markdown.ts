@@ -1,5 +1,6 @@
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
+import { timesOf } from '../../domain/cluster/diagnosis/outage-times';
 import { describeFinding } from '../../text/findings/finding-text';
 import { formatAge, formatCount } from '../../text/format';
 import { literal } from '../../text/literal';
@@ -22,16 +23,17 @@ interface SummaryContext {
 /** An incident as Markdown, for a chat or a ticket. */
 export function incidentMarkdown(t: Translate, incident: Incident, context: SummaryContext): string {
   const { cluster, now, isLive, url, hasSteps } = context;
-  const { since, resolvedAt, severity, triage, phase, findings } = incident;
+  const { severity, triage, phase, findings } = incident;
+  const { begin, end } = timesOf(incident);
   const lead = leadFinding(incident);
   const { title, risk, steps, avoid } = describeFinding(t, lead);
   const { verdict, evidence, doubt } = describeCause(t, lead);
-  const duration = formatAge(Math.max(0, (resolvedAt ?? (isLive ? now : lead.lastSeen)) - since));
+  const duration = formatAge(Math.max(0, (end ?? (isLive ? now : lead.lastSeen)) - begin));
   const facts = joinFacts([
     literal(cluster),
     t(`incidents:severity.${severity}`),
-    t('incidents:since', { time: formatExact(since) }),
-    resolvedAt === null ? duration : t('incidents:lasted', { duration }),
+    t('incidents:since', { time: formatExact(begin) }),
+    end === null ? duration : t('incidents:lasted', { duration }),
     isLive ? '' : t('incidents:summary.stale'),
     triage === null ? '' : triageText(t, triage),
   ]);

@@ -12,6 +12,7 @@ import type {
 } from '../../base/ids';
 import type { Removal } from '../../base/removal';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
+import type { ServerAssessment } from '../../cluster/model/assessment';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConnectionFacts } from '../../replies/servers';
 import type { AssetCommand, AssetEffect } from './asset-commands';
@@ -89,16 +90,27 @@ export type CommandKind = Command['kind'];
 /** Whether the model allows an action. Pure; evaluated again just before sending. */
 export type Permit = { readonly kind: 'allowed' } | { readonly kind: 'refused'; readonly reason: RefusalReason };
 
+export interface LeaderChange {
+  readonly kind: 'leaderChanges';
+  /** The peers that are fit to take over. */
+  readonly candidates: readonly ServerName[];
+  /** The successor that Conclave names, to keep an unfit peer from winning. */
+  readonly chosen?: ServerName;
+  /** The unfit peers that may win, because no successor can be named. */
+  readonly mayElect?: readonly UnfitPeer[];
+  /** For a meta group: the clusters and tags that can be requested, because some but not all candidates have them. */
+  readonly places?: readonly LeaderPlacement[];
+}
+
+export interface UnfitPeer {
+  readonly server: ServerName;
+  /** `stopping`: its server holds the grant to stop. `cutOff`: its server lacks a route to another. */
+  readonly why: 'damaged' | 'stopping' | 'catchingUp' | 'cutOff' | 'behind';
+}
+
 /** What the action will change, in numbers. */
 export type Effect =
-  | {
-      readonly kind: 'leaderChanges';
-      readonly candidates: readonly ServerName[];
-      /**
-       * For a meta group: the clusters and tags that can be requested, because some but not all candidates have them.
-       */
-      readonly places?: readonly LeaderPlacement[];
-    }
+  | LeaderChange
   | {
       readonly kind: 'copyGoes';
       readonly from: ServerName;
@@ -223,6 +235,8 @@ export interface Plan {
   readonly madeAt: LocalMs;
   /** Its checks rest on what the leader says of the other replicas, and on no server's free space. */
   readonly isByLeader?: true;
+  /** The server that holds the grant to stop, if the plan is refused because of that. */
+  readonly granted?: NonNullable<ServerAssessment['granted']> & { readonly server: ServerName };
   /** The person who confirms the plan accepts this risk. A run does not take it. */
   readonly risk?: CrashRisk;
   /** The change is made safe by Limits retention meanwhile. Its request is then one of several, and must not be sent alone. */

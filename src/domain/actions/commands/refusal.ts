@@ -22,6 +22,10 @@ export type RefusalReason =
   | 'oneCopy'
   /** The preferred leader is not a responding, in-sync peer. */
   | 'preferredUnfit'
+  /** The replica that would or could become the leader lacks messages. */
+  | 'successorDamaged'
+  /** More would stop with the server that holds the grant to stop. */
+  | 'granted'
   /** The requested cluster or tag has no peer that could lead. */
   | 'nobodyThere'
   /** Exactly a quorum of peers respond, so an election could fail. */

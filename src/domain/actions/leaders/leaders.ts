@@ -1,10 +1,12 @@
 import type { ServerName, StreamKey } from '../../base/ids';
 import { allAtLeast } from '../../base/version';
 import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isLasting } from '../../cluster/model/consumer-plan';
 import { isInService } from '../../cluster/model/presence';
 import type { EvacuationCluster } from '../evacuation/evacuation';
-import { isChanging, leaderOf, successors, type ReplicatedAsset } from '../preconditions/group';
+import { isChanging, leaderOf, stepDownRefusal, type ReplicatedAsset } from '../preconditions/group';
 import { preferredSince } from '../preconditions/min-versions';
+import { successionOf } from '../preconditions/successor';
 import type { SequenceStep } from '../steps/run-steps';
 
 /** A leadership transfer from one peer to another, by a step-down with a preferred leader. */
@@ -39,7 +41,7 @@ export interface LeaderPlan {
 export interface LeaderInput {
   readonly servers: readonly ServerModel[];
   readonly streams: readonly StreamModel[];
-  /** The consumers loaded so far. Consumer leaders are independent of their stream's leader. */
+  /** The consumers loaded so far. Their leaders are independent of their stream's. Short-lived ones are never moved. */
   readonly consumers: readonly ConsumerModel[];
   readonly rateOf: (stream: StreamKey) => number | null;
   /** Whether the account's API is reachable, so that the leader can be asked to step down. */
@@ -54,20 +56,25 @@ const idleWeight = 1;
 /** Differences below this fraction of the average server load are left alone. */
 const tolerance = 0.05;
 
-/** Moves all leaders off a server, each to the peer with the lowest load of that kind. */
-export function planLeadersOff(input: LeaderInput, server: ServerName): LeaderPlan {
-  const moves = kindsOf(input).flatMap(({ candidates, weights }) =>
+/** Moves all leaders off a server, each to the peer with the lowest load of that kind. It may be more than one plan holds. */
+export function movesOff(input: LeaderInput, server: ServerName): readonly LeaderMove[] {
+  return kindsOf(input).flatMap(({ candidates, weights }) =>
     candidates
       .filter(({ from }) => from === server)
       .flatMap((one) => applyMove(weights, one, leastLoaded(one.others, weights))),
   );
+}
+
+export function planLeadersOff(input: LeaderInput, server: ServerName): LeaderPlan {
+  const moves = movesOff(input, server);
   // Leaders left for a later plan do not count as staying.
-  const leaving = new Set(moves.map(keyOf));
+  const leaving = new Set(moves.map(keyOfMove));
   const isLeft = (key: string, group: ReplicatedAsset) => leaderOf(group) === server && !leaving.has(key);
   return {
     ...planOf(input, moves.slice(0, maxLeaderMoves)),
     staying: input.streams.filter((stream) => isLeft(stream.key, stream)),
-    stayingConsumers: input.consumers.filter((consumer) => isLeft(consumer.key, consumer)).length,
+    stayingConsumers: input.consumers.filter((consumer) => isLasting(consumer) && isLeft(consumer.key, consumer))
+      .length,
   };
 }
 
@@ -77,8 +84,11 @@ export function planLeadersOff(input: LeaderInput, server: ServerName): LeaderPl
  */
 export function planLeaderBalance(input: LeaderInput): LeaderPlan {
   const moves: LeaderMove[] = [];
+  const poor = input.servers.filter(({ isPoorLeader }) => isPoorLeader).map(({ name }) => name);
+  const isWorthMoving = ({ stream, others }: MoveCandidate) =>
+    stream.health === 'healthy' && !others.some((name) => poor.includes(name));
   for (const { candidates, weights } of kindsOf(input)) {
-    const left = new Set(candidates);
+    const left = new Set(candidates.filter(isWorthMoving));
     const slack = tolerance * average(weights);
     while (moves.length < maxLeaderMoves) {
       const best = bestOf(left, weights, slack);
@@ -136,7 +146,7 @@ function kindsOf(input: LeaderInput): readonly CandidateSet[] {
     const rate = rateOf(stream.key);
     return { stream, consumer: null, group: stream, rate, weight: idleWeight + (rate ?? 0) };
   });
-  const ofConsumers = consumers.flatMap((consumer) => {
+  const ofConsumers = consumers.filter(isLasting).flatMap((consumer) => {
     const stream = byKey.get(consumer.stream);
     return stream ? [{ stream, consumer, group: consumer, rate: null, weight: 1 }] : [];
   });
@@ -147,18 +157,21 @@ interface Led extends Pick<MoveCandidate, 'stream' | 'consumer' | 'rate' | 'weig
   readonly group: ReplicatedAsset;
 }
 
-/** Only healthy groups are candidates: a step-down could leave any other without a leader. */
+/** The candidates are the groups whose step-down a run would be allowed to make. */
 function kindOf({ servers, isReached }: LeaderInput, all: readonly Led[]): CandidateSet {
   const weights: Weights = new Map();
   for (const { name, presence } of servers) if (isInService(presence)) weights.set(name, 0);
+  const byName = new Map(servers.map((server) => [server.name, server]));
+  const canChoose = allAtLeast(servers, preferredSince);
   const candidates: MoveCandidate[] = [];
   for (const { group, ...one } of all) {
     const from = leaderOf(group);
     if (from === null) continue;
     add(weights, from, one.weight);
-    const others = successors(group).filter((name) => weights.has(name));
-    const isHealthy = one.stream.health === 'healthy' && !isChanging(one.stream) && isReached(one.stream);
-    if (isHealthy && others.length > 0) candidates.push({ ...one, from, others });
+    if (isChanging(one.stream) || !isReached(one.stream) || stepDownRefusal(group, null) !== null) continue;
+    const { best, unfit } = successionOf(byName, one.stream, group);
+    const mayElectDamaged = !canChoose && unfit.some(({ why }) => why === 'damaged');
+    if (best.length > 0 && !mayElectDamaged) candidates.push({ ...one, from, others: best });
   }
   return { candidates: candidates.sort(heavierFirst), weights };
 }
@@ -209,10 +222,10 @@ function weightOf(weights: Weights, name: ServerName): number {
 }
 
 function heavierFirst(a: MoveCandidate, b: MoveCandidate): number {
-  return b.weight - a.weight || (keyOf(a) < keyOf(b) ? -1 : 1);
+  return b.weight - a.weight || (keyOfMove(a) < keyOfMove(b) ? -1 : 1);
 }
 
-function keyOf({ stream, consumer }: Pick<LeaderMove, 'stream' | 'consumer'>): string {
+export function keyOfMove({ stream, consumer }: Pick<LeaderMove, 'stream' | 'consumer'>): string {
   return consumer?.key ?? stream.key;
 }
 
@@ -227,7 +240,7 @@ function planOf(input: LeaderInput, moves: readonly LeaderMove[]): LeaderPlan {
 
 function loadsOf(input: LeaderInput, moves: readonly LeaderMove[]): ReadonlyMap<ServerName, LeaderLoad> {
   const { servers, streams, consumers, rateOf } = input;
-  const to = new Map(moves.map((move) => [keyOf(move), move.to]));
+  const to = new Map(moves.map((move) => [keyOfMove(move), move.to]));
   const loads = new Map<ServerName, { streams: number; consumers: number; rate: number }>();
   for (const { name, presence } of servers)
     if (presence.kind === 'answering') loads.set(name, { streams: 0, consumers: 0, rate: 0 });
@@ -241,7 +254,7 @@ function loadsOf(input: LeaderInput, moves: readonly LeaderMove[]): ReadonlyMap<
     load.streams += 1;
     load.rate += rateOf(stream.key) ?? 0;
   }
-  for (const consumer of consumers) {
+  for (const consumer of consumers.filter(isLasting)) {
     const load = loadOf(consumer.key, consumer);
     if (load) load.consumers += 1;
   }

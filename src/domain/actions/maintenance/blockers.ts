@@ -8,6 +8,7 @@ import type {
   ServerModel,
   StreamModel,
 } from '../../cluster/model/cluster-model';
+import { isLasting } from '../../cluster/model/consumer-plan';
 import { isInLameDuck, isInService, isLate } from '../../cluster/model/presence';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { readinessOf } from '../evacuation/plan';
@@ -27,7 +28,7 @@ export function blockersOf(cluster: EvacuationCluster, domain: DomainName, wante
   return [...metaBlockers(meta, wanted), ...streamBlockers(cluster, domain, wanted)];
 }
 
-function metaBlockers(meta: MetaGroup | undefined, { complete }: BlockerOptions): readonly Blocker[] {
+export function metaBlockers(meta: MetaGroup | undefined, { complete }: BlockerOptions): readonly Blocker[] {
   if (meta?.leadership.kind !== 'led') return [{ kind: 'noMetaLeader' }];
   const leaving = meta.peers.flatMap(({ server, presence }) =>
     server !== null && isInLameDuck(presence) ? [server] : [],
@@ -71,7 +72,7 @@ export function streamBlockers(
   );
 }
 
-/** A consumer has a Raft group of its own, which can be behind while its stream's is not. Ephemeral ones come and go. */
+/** A consumer has a Raft group of its own, which can be behind while its stream's is not. Short-lived ones come and go. */
 export function consumerBlockers(
   { servers, streams }: EvacuationCluster,
   all: readonly ConsumerModel[],
@@ -81,7 +82,7 @@ export function consumerBlockers(
   const byKey = new Map(streams.map((stream) => [stream.key, stream]));
   const consumers = all.filter(({ stream: key, config, group, replicas, asOf }) => {
     const stream = byKey.get(key);
-    if (stream?.domain !== domain || config?.durable === false) return false;
+    if (stream?.domain !== domain || !isLasting({ config })) return false;
     const wanted = Math.min((config && consumerReplicaCount(config, stream)) ?? 0, stream.configuredReplicas ?? 0);
     if (group.leadership.kind !== 'led' || replicas.length < wanted) return true;
     return replicas.length > 1 && replicas.some(({ server, mark }) => mark !== 'ok' || isOutdated({ server, asOf }));
@@ -90,7 +91,7 @@ export function consumerBlockers(
 }
 
 /** A server can restart between two polls. What was reported before says nothing about its new process. */
-function predatesStart(servers: readonly ServerModel[]) {
+export function predatesStart(servers: readonly ServerModel[]) {
   const starts = new Map<ServerName | null, number>(
     servers.map(({ name, upSince, isStartOutdated }) => [name, isStartOutdated ? Infinity : (upSince ?? 0)]),
   );

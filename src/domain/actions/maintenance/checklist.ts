@@ -1,6 +1,8 @@
 import type { AccountId, DomainName, ServerName } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
+import type { Finding } from '../../cluster/diagnosis/finding';
 import type { ConsumerModel, Presence, StreamModel } from '../../cluster/model/cluster-model';
+import type { Cut } from '../../cluster/model/usable-votes';
 import type { Quorum } from '../../cluster/raft/quorum';
 import type { EvacuationVerdict } from '../evacuation/evacuation';
 import type { StopGrant } from './stop-grant';
@@ -25,13 +27,31 @@ export type ChecklistStepState =
   /** The data that it depends on is unavailable. */
   | 'unknown';
 
+export type NamedStream = Pick<StreamModel, 'key' | 'accountName' | 'name'>;
+export type NamedConsumer = Pick<ConsumerModel, 'key' | 'stream' | 'name'>;
+
+export const namedStream = ({ key, accountName, name }: NamedStream): NamedStream => ({ key, accountName, name });
+export const namedConsumer = ({ key, stream, name }: NamedConsumer): NamedConsumer => ({ key, stream, name });
+
 /** A condition that must be resolved before a server is touched. */
 export type Blocker =
   | { readonly kind: 'noMetaLeader' }
   /** Someone else may stop a server at any moment. */
   | { readonly kind: 'granted'; readonly grant: StopGrant }
-  /** Durable consumers without a leader, or with a replica that is not known to be in sync. */
-  | { readonly kind: 'consumers'; readonly consumers: readonly ConsumerModel[] }
+  /** The stored grant cannot be read, so someone may hold it. */
+  | { readonly kind: 'grantUnreadable' }
+  /** Conclave has not read enough of the cluster yet, or not lately. */
+  | { readonly kind: 'reading' }
+  /** Conclave's user may not read the routes. */
+  | { readonly kind: 'routesDenied' }
+  /** Servers that keep running, and cannot reach each other. */
+  | { readonly kind: 'routes'; readonly cuts: readonly Cut[] }
+  /** An open finding that bears on stopping a server. */
+  | { readonly kind: 'finding'; readonly finding: Finding }
+  /** Between two steps of a run, the cluster only seems to be at rest. */
+  | { readonly kind: 'run'; readonly done: number; readonly of: number }
+  /** Durable and long-lived consumers without a leader, or with a replica that is not known to be in sync. */
+  | { readonly kind: 'consumers'; readonly consumers: readonly NamedConsumer[] }
   /** The meta group has exactly a quorum of responding peers. */
   | { readonly kind: 'noSpareVote'; readonly quorum: Quorum }
   /** Meta group peers that are not responding, or that the leader has not seen. */
@@ -45,12 +65,12 @@ export type Blocker =
   /** Meta group peers that match no known server. */
   | { readonly kind: 'ghosts'; readonly count: number }
   /** Streams without quorum, or whose replicas are all on servers that are not responding. */
-  | { readonly kind: 'stopped'; readonly streams: readonly StreamModel[] }
+  | { readonly kind: 'stopped'; readonly streams: readonly NamedStream[] }
   /** Streams without a leader, or with a replica that is not responding or not in sync. */
-  | { readonly kind: 'notWhole'; readonly streams: readonly StreamModel[] }
-  | { readonly kind: 'changing'; readonly streams: readonly StreamModel[] }
+  | { readonly kind: 'notWhole'; readonly streams: readonly NamedStream[] }
+  | { readonly kind: 'changing'; readonly streams: readonly NamedStream[] }
   /** Streams whose state is not known. */
-  | { readonly kind: 'unread'; readonly streams: readonly StreamModel[] };
+  | { readonly kind: 'unread'; readonly streams: readonly NamedStream[] };
 
 /** A step, with the values for its text. */
 export type ChecklistStep =
@@ -69,11 +89,13 @@ export type ChecklistStep =
       readonly state: ChecklistStepState;
       /** Replicated streams and consumers that the server leads and another peer could take over. */
       readonly streams: number;
-      /** Replicated streams and consumers that it leads and that cannot be moved now. */
+      /** Replicated streams and consumers that it leads, and that cannot be moved now or are too new to wait for. */
       readonly staying: number;
       /** The accounts whose leaders stay for lack of access. */
       readonly inaccessible: readonly AccountId[];
       readonly leadsMeta: boolean;
+      /** It leads the meta group, and Conclave has no system user to make it step down. */
+      readonly lacksSystemUser?: true;
     }
   | {
       readonly id: 'copies';
@@ -131,15 +153,15 @@ export interface RestartRow {
   readonly state: RestartState;
 }
 
-/** The checklist for restarting servers one at a time. */
-export interface RollingRestart {
-  /** In restart order. */
-  readonly servers: readonly RestartRow[];
-  /** The server to restart now; `null` before the start and after the last one. */
-  readonly current: ServerName | null;
-  /** The current server's steps; without one, only the health check. */
-  readonly steps: readonly ChecklistStep[];
-  readonly ended: boolean;
+/** Blockers that do not clear by themselves, or only when a server is started again. */
+const persistentBlockers: readonly Blocker['kind'][] = [
+  ...(['silent', 'leaving', 'ghosts', 'stopped'] as const),
+  ...(['granted', 'grantUnreadable', 'routes', 'finding'] as const),
+];
+
+export function stateWith(blockers: readonly Blocker[]): ChecklistStepState {
+  if (blockers.length === 0) return 'done';
+  return blockers.some(({ kind }) => persistentBlockers.includes(kind)) ? 'blocked' : 'busy';
 }
 
 export function isPassed({ state }: ChecklistStep): boolean {

@@ -1,5 +1,7 @@
 import type { DurationMs, LocalMs } from '../../base/time';
 import type { ClusterModel, RoundModel } from '../../cluster/model/cluster-model';
+import { isInService } from '../../cluster/model/presence';
+import { maxLinkReportAge } from '../../cluster/topology/period';
 
 /** Older streams are not relied on, even if the budget puts more than this between their polls (ms). */
 const maxStreamsAge: DurationMs = 45_000;
@@ -11,6 +13,14 @@ export function areStreamsCurrent(rounds: readonly RoundModel[], now: LocalMs): 
     ({ request, answered, endedAt }) =>
       streamPolls.includes(request) && answered.length > 0 && now - endedAt <= maxStreamsAge,
   );
+}
+
+/** Whether all servers that are in service have reported their routes lately. */
+export function areRoutesCurrent({ rounds, servers, now }: ClusterModel): boolean {
+  const round = rounds.get('routes');
+  if (round === undefined || now - round.endedAt > Math.max(maxStreamsAge, maxLinkReportAge(servers.size)))
+    return false;
+  return [...servers.values()].every(({ name, presence }) => !isInService(presence) || round.answered.includes(name));
 }
 
 export function isPictureCurrent({ link, rounds, now, summary }: ClusterModel): boolean {

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, aConsumer, at, type TestCluster, peerRow } from '../../../testing/builders';
 import { aRun } from '../../../testing/evacuate';
+import { decisionOn, grantOfPage } from '../../../testing/maintenance';
 import { modelOf, Replay } from '../../../testing/replay';
 import { domainName, serverName } from '../../base/ids';
 import { advanceIncidents, type Incidents } from '../../cluster/diagnosis/incident-board';
@@ -9,9 +10,8 @@ import { evacuationClusterOf, type EvacuationCluster, type EvacuationRun } from 
 import { consumerBlockers } from './blockers';
 import { figuresOf, readFigures, writeFigures } from './comparison';
 import { areStreamsCurrent } from './current-picture';
-import { maintenanceModes, maintenanceOf, type MaintenanceChoices } from './maintenance';
+import { maintenanceModes, maintenanceOf, serverInTurn, type MaintenanceChoices } from './maintenance';
 import { recoveryBlockers } from './recovery';
-import { pageHolder } from './stop-grant';
 import { assetsOf, secondFailures, tagOf } from './stop-impact';
 
 const n1 = serverName('n1');
@@ -33,9 +33,15 @@ const undecided: MaintenanceChoices = {
   verified: null,
   balance: 'open',
 };
-const grant = { server: n1, holder: pageHolder, process: '', person: null, since: at(0), until: at(60_000) };
-const of = (cluster: EvacuationCluster, choices: Partial<MaintenanceChoices> = {}, run: EvacuationRun | null = null) =>
-  maintenanceOf({ cluster, consumers: [], run, isReached: () => true, grant }, { ...undecided, ...choices });
+const of = (
+  cluster: EvacuationCluster,
+  choices: Partial<MaintenanceChoices> = {},
+  run: EvacuationRun | null = null,
+) => {
+  const chosen = { ...undecided, ...choices };
+  const decision = decisionOn(cluster, serverInTurn(cluster, chosen), { grant: grantOfPage(n1) });
+  return maintenanceOf({ cluster, consumers: [], run, decision }, chosen);
+};
 const next = (...args: Parameters<typeof of>) => `${of(...args).current?.id} ${of(...args).current?.state}`;
 const first = of(seen(five));
 const assets = assetsOf(first.impact!);

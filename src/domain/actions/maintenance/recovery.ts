@@ -37,13 +37,13 @@ export function recoveryBlockers(
  * Whether a grant ends without being asked to. That of a page ends with the restart. A script may restart its server twice,
  * so its grant has to expire. Neither ends while the server is away or behind.
  */
-export function hasLapsed(grant: StopGrant, model: ClusterModel): boolean {
+export function hasLapsed(grant: StopGrant, model: ClusterModel, isExpired: boolean): boolean {
   if (!isPictureCurrent(model)) return false;
   const metas = [...model.metas.values()];
   const server = model.servers.get(grant.server);
   const isOwn = ({ domain }: MetaGroup) => server === undefined || server.domain === domain;
   if (server === undefined || isNotResponding(server.presence))
     return metas.some(isOwn) && metas.filter(isOwn).every((meta) => isRemoved(grant.server, meta));
-  const isDue = model.now >= grant.until || (grant.holder === pageHolder && server.id !== grant.process);
+  const isDue = isExpired || (grant.holder === pageHolder && server.id !== grant.process);
   return isDue && recoveryBlockers(evacuationClusterOf(model), [...model.consumers.values()], server).length === 0;
 }

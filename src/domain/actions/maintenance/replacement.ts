@@ -1,6 +1,7 @@
 import { compareNames } from '../../../lib/compare-names';
 import type { DomainName, ServerName } from '../../base/ids';
 import type { ConsumerModel, MetaPeer, StreamModel } from '../../cluster/model/cluster-model';
+import { isLasting } from '../../cluster/model/consumer-plan';
 import { isInService, isResponding } from '../../cluster/model/presence';
 import { peerIdOf } from '../../cluster/raft/peer-id';
 import type { PeerTarget } from '../commands/command';
@@ -73,7 +74,7 @@ export function replacementOf(
         : { kind: 'server', name: peer.server ?? name };
     const held = cluster.streams.filter(({ replicas }) => replicas.some((replica) => isOn(replica, peer)));
     const isOnlyThere = ({ config, replicas }: ConsumerModel) =>
-      config?.durable !== false && replicas.every((replica) => isOn(replica, peer));
+      isLasting({ config }) && replicas.every((replica) => isOn(replica, peer));
     return {
       stage: 'away',
       domain: own.domain,
@@ -126,8 +127,9 @@ function refillOf(
     consumers: blockers.flatMap((one) => ('consumers' in one ? one.consumers : [])),
   };
   const isRead = cluster.servers.every((server) => areAssetsRead(cluster, all, server.name));
-  const short = behind.streams.filter(
-    ({ replicas, configuredReplicas }) => replicas.length < (configuredReplicas ?? 0),
+  const keysBehind = new Set(behind.streams.map(({ key }) => key));
+  const short = streams.filter(
+    ({ key, replicas, configuredReplicas }) => keysBehind.has(key) && replicas.length < (configuredReplicas ?? 0),
   );
   return {
     stage: blockers.length === 0 && isRead ? 'done' : 'refill',

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, peerRow, type TestCluster } from '../../../testing/builders';
+import { rollingRestart, type RollingRestart } from '../../../testing/maintenance';
 import { modelOf, Replay } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamName } from '../../base/ids';
 import type { Observation } from '../../replies/observation';
 import { evacuationClusterOf, type EvacuationCluster } from '../evacuation/evacuation';
-import type { ChecklistStep, RollingRestart } from './checklist';
-import { newestStart, rollingRestart } from './rolling-restart';
+import type { ChecklistStep } from './checklist';
+import { newestStart } from './rolling-restart';
 
 const hub = domainName('');
 const config = { config: true };
@@ -17,7 +18,7 @@ const three = aCluster()
 const seen = (observations: readonly Observation[], ms = 200) => evacuationClusterOf(modelOf(observations, ms));
 const before = seen(three.poll(0));
 const since = newestStart(before, hub);
-const listOf = (cluster: EvacuationCluster, from = since) => rollingRestart(cluster, hub, from, () => true);
+const listOf = (cluster: EvacuationCluster, from = since) => rollingRestart(cluster, hub, from);
 const rows = ({ servers }: RollingRestart) => servers.map(({ server, state }) => `${server} ${state}`);
 const states = ({ steps }: RollingRestart) => Object.fromEntries(steps.map(({ id, state }) => [id, state]));
 const step = <Id extends ChecklistStep['id']>(id: Id, { steps }: RollingRestart) =>
@@ -43,34 +44,33 @@ describe('a rolling restart', () => {
   it('shows before starting whether everything is in sync, with all servers waiting', () => {
     const plan = listOf(before, null);
     expect(plan).toMatchObject({ current: null, ended: false });
-    expect(states(plan)).toEqual({ whole: 'done' });
+    expect(states(plan)).toMatchObject({ ready: 'done' });
     expect(rows(plan)).toEqual(['n1 waiting', 'n10 waiting', 'n2 waiting']);
   });
 
   it('moves leaders off a server before stopping it', () => {
     const led = listOf(seen(three.changeStream('S', { leader: 'n1' }).poll(0)));
-    expect(states(led)).toEqual({ whole: 'done', leaders: 'open', stop: 'locked', start: 'locked' });
-    expect(states(listOf(before))).toEqual({ whole: 'done', leaders: 'done', stop: 'open', start: 'locked' });
+    expect(states(led)).toEqual({ ready: 'done', leaders: 'open', stop: 'locked', start: 'locked' });
+    expect(states(listOf(before))).toEqual({ ready: 'done', leaders: 'done', stop: 'open', start: 'locked' });
   });
 
   it('passes over the servers that were left out, but waits for one of them that is down', () => {
-    const only10 = (cluster: EvacuationCluster) =>
-      rollingRestart(cluster, hub, since, () => true, ['n1', 'n2'].map(serverName));
+    const only10 = (cluster: EvacuationCluster) => rollingRestart(cluster, hub, since, ['n1', 'n2'].map(serverName));
     expect(rows(only10(before))).toEqual(['n1 skipped', 'n10 current', 'n2 skipped']);
     expect(only10(restarted('n10'))).toMatchObject({ current: null, ended: true });
     expect(only10(seen(without(three, 'n1'), 6200))).toMatchObject({ current: 'n1', ended: false });
   });
 
   it('offers no stop while a server is late, although its leader has just seen it', () => {
-    expect(states(listOf(seen(three.poll(0), 2200)))).toMatchObject({ whole: 'done' });
+    expect(states(listOf(seen(three.poll(0), 2200)))).toMatchObject({ ready: 'done' });
     const late = listOf(seen([...three.poll(0), ...three.kill('n10').liveness(2000)], 2200));
-    expect(states(late)).toMatchObject({ whole: 'busy', stop: 'locked' });
+    expect(states(late)).toMatchObject({ ready: 'busy', stop: 'locked' });
   });
 
   it('waits for a server that is down, whoever stopped it, and reports a second one', () => {
     const off = listOf(seen(without(three, 'n10'), 6200));
     expect(rows(off)).toEqual(['n1 waiting', 'n10 down', 'n2 waiting']);
-    expect(states(off)).toEqual({ whole: 'skipped', leaders: 'skipped', stop: 'done', start: 'open' });
+    expect(states(off)).toEqual({ ready: 'skipped', leaders: 'skipped', stop: 'done', start: 'open' });
     // One missed poll is inconclusive, so the current server does not change.
     const slow = listOf(seen(without(three, 'n10', 1), 2200));
     expect(slow.current).toBe('n1');
@@ -99,7 +99,7 @@ describe('a rolling restart', () => {
     });
     const list = listOf(seen([...three.poll(0), ...cluster.poll(20_000)], 20_200));
     expect(list.current).toBe('n10');
-    expect(states(list)).toEqual({ whole: 'busy', leaders: 'locked', stop: 'locked', start: 'locked' });
+    expect(states(list)).toEqual({ ready: 'busy', leaders: 'locked', stop: 'locked', start: 'locked' });
     const late = three.restart('n1', 1000).withMetaRow('n1', { current: false, lag: 4 });
     const replay = new Replay();
     for (const [ms, servers] of [
@@ -109,7 +109,7 @@ describe('a rolling restart', () => {
     ] as const)
       replay.then(ms + 200, servers.poll(ms));
     const trailing = listOf(evacuationClusterOf(replay.model));
-    expect(step('whole', trailing)).toMatchObject({
+    expect(step('ready', trailing)).toMatchObject({
       state: 'blocked',
       blockers: [{ kind: 'silent', servers: ['n1'] }],
     });
@@ -117,7 +117,7 @@ describe('a rolling restart', () => {
 
   it('holds the next server while another reports itself unhealthy, and lists those that have not reported', () => {
     const sick = (name: string) => three.healthOf(name, 50, { text: 'stream write error' });
-    const whole = (...words: readonly Observation[]) => step('whole', listOf(seen([...three.poll(0), ...words])));
+    const whole = (...words: readonly Observation[]) => step('ready', listOf(seen([...three.poll(0), ...words])));
     expect(whole(sick('n2'), three.healthOf('n10', 60))).toMatchObject({
       state: 'busy',
       blockers: [{ kind: 'unhealthy', servers: ['n2'], reason: 'stream write error' }],
@@ -144,7 +144,7 @@ describe('a rolling restart', () => {
         { kind: 'offline', at: at(60), account, reasons },
       ]),
     );
-    expect(states(list)).toMatchObject({ whole: 'done', stop: 'open' });
+    expect(states(list)).toMatchObject({ ready: 'done', stop: 'open' });
   });
 
   it('ends when all servers have restarted and everything is in sync', () => {
@@ -156,7 +156,7 @@ describe('a rolling restart', () => {
   });
 
   it('makes no claims when the state is unknown', () => {
-    expect(step('whole', listOf({ ...before, link: 'reconnecting' })).state).toBe('unknown');
+    expect(step('ready', listOf({ ...before, link: 'reconnecting' })).state).toBe('unknown');
     expect(newestStart({ ...before, servers: [] }, hub)).toBeNull();
   });
 });

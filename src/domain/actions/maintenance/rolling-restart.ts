@@ -1,38 +1,30 @@
 import type { DomainName, ServerName } from '../../base/ids';
 import type { ServerMs } from '../../base/time';
 import type { ServerModel } from '../../cluster/model/cluster-model';
-import { hasAnnouncedShutdown, isInService, isNotResponding } from '../../cluster/model/presence';
+import { hasAnnouncedShutdown, isNotResponding } from '../../cluster/model/presence';
 import { naturalKey } from '../../cluster/placement/natural-key';
 import type { EvacuationCluster } from '../evacuation/evacuation';
-import { blockersOf } from './blockers';
-import {
-  lockLaterSteps,
-  type Blocker,
-  type ChecklistStep,
-  type ChecklistStepState,
-  type RestartRow,
-  type RestartState,
-  type RollingRestart,
-} from './checklist';
-import { selfReportedHealthOf, unhealthyAmong } from './self-reported-health';
-import { leadersStep, stopStep, type IsAccountReachable, type StepWithId } from './steps';
+import type { ChecklistStep, RestartRow, RestartState } from './checklist';
+
+export interface RestartOrder {
+  readonly servers: readonly RestartRow[];
+  /** The server to restart now; `null` before the start and after the last one. */
+  readonly current: ServerName | null;
+}
 
 /**
  * Restarts the servers of a domain one at a time, except those in `skipped`. `since` is the latest server start time
  * before the restart began, or `null` if it has not begun. Servers started after that count as restarted, so no
  * progress needs to be stored.
  */
-export function rollingRestart(
+export function restartOrder(
   cluster: EvacuationCluster,
   domain: DomainName,
   since: ServerMs | null,
-  isReached: IsAccountReachable,
-  skipped: readonly ServerName[] = [],
-): RollingRestart {
+  skipped: readonly ServerName[],
+): RestartOrder {
   const servers = restartedServers(cluster, domain);
   const current = since === null ? null : currentOf(servers, since, skipped);
-  const steps = lockLaterSteps(restartSteps(cluster, domain, current, isReached));
-  const allDone = steps.every(({ state }) => state === 'done');
   return {
     servers: servers.map((server): RestartRow => ({
       server: server.name,
@@ -40,8 +32,6 @@ export function rollingRestart(
       state: stateOf(server, current, since, skipped),
     })),
     current: current?.name ?? null,
-    steps,
-    ended: since !== null && current === null && allDone,
   };
 }
 
@@ -93,46 +83,9 @@ function stateOf(
   return since !== null && hasRestarted(server, since) ? 'restarted' : 'waiting';
 }
 
-/** The steps until `current` is back, none of them locked yet. Without a server, only the health check. */
-export function restartSteps(
-  cluster: EvacuationCluster,
-  domain: DomainName,
-  current: ServerModel | null,
-  isReached: IsAccountReachable,
-): readonly ChecklistStep[] {
-  if (current === null) return [healthyStep(cluster, domain, null)];
-  return [
-    healthyStep(cluster, domain, current),
-    leadersStep(cluster, current, isReached),
-    stopStep(current),
-    startStep(current, restartedServers(cluster, domain)),
-  ];
-}
-
-/** Blockers that do not clear by themselves, or only when a server is started again. */
-const persistentBlockers: readonly Blocker['kind'][] = ['silent', 'leaving', 'ghosts', 'stopped'];
-
-/** Before the next server stops, all servers must be up and all replicas in sync. */
-export function healthyStep(
-  cluster: EvacuationCluster,
-  domain: DomainName,
-  current: ServerModel | null,
-): StepWithId<'whole'> {
-  if (cluster.link !== 'live') return { id: 'whole', state: 'unknown', blockers: [] };
-  if (current !== null && isDown(current)) return { id: 'whole', state: 'skipped', blockers: [] };
-  // Ignore the health of the server being restarted: the restart may fix it.
-  const staying = cluster.servers.filter(
-    (server) => server.domain === domain && server.name !== current?.name && isInService(server.presence),
-  );
-  const blockers = [...blockersOf(cluster, domain, { complete: true }), ...unhealthyAmong(staying)];
-  const isBroken = blockers.some(({ kind }) => persistentBlockers.includes(kind));
-  const state: ChecklistStepState = blockers.length === 0 ? 'done' : isBroken ? 'blocked' : 'busy';
-  return { id: 'whole', state, blockers, selfReported: selfReportedHealthOf(staying) };
-}
-
 /** Never shown as done: once the server has restarted, it is no longer the current one. */
-function startStep(current: ServerModel, servers: readonly ServerModel[]): ChecklistStep {
-  const others = servers.flatMap((server): readonly ServerName[] =>
+export function startStep(cluster: EvacuationCluster, current: ServerModel): ChecklistStep {
+  const others = restartedServers(cluster, current.domain).flatMap((server): readonly ServerName[] =>
     server !== current && isDown(server) ? [server.name] : [],
   );
   return {

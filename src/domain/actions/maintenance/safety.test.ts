@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PolledScenario } from '../../../testing/arbitrary';
 import { live } from '../../../testing/builders';
+import { rollingRestart } from '../../../testing/maintenance';
 import { test } from '../../../testing/property';
 import { modelOf } from '../../../testing/replay';
 import { histories, isReplicaInSync, isUp, leaderOf, serverNames } from '../../../testing/truth';
@@ -8,7 +9,7 @@ import { domainName, serverName } from '../../base/ids';
 import { evacuationClusterOf } from '../evacuation/evacuation';
 import type { ChecklistStep } from './checklist';
 import { decommissionChecklist } from './decommission';
-import { newestStart, rollingRestart } from './rolling-restart';
+import { newestStart } from './rolling-restart';
 import { leadersStep } from './steps';
 
 const hub = domainName('');
@@ -25,10 +26,10 @@ const turns = { restart: 0, stop: 0, remove: 0 };
 
 describe('for any cluster history', () => {
   test.prop([histories], runs)(
-    'a rolling restart offers to stop a server only while all others are up and everything is in sync',
+    'a rolling restart offers to stop a server only while all others are up, and its streams do not need a replica that is behind',
     (history) => {
       const since = newestStart(seen(history, 1), hub);
-      const { current, steps, ended } = rollingRestart(seen(history), hub, since, always);
+      const { current, steps, ended } = rollingRestart(seen(history), hub, since);
       const { cluster: one } = history;
       const isAllWhole = one.streams.every(
         (stream) => leaderOf(one, stream) !== null && stream.on.every((name) => isReplicaInSync(one, stream, name)),
@@ -36,7 +37,11 @@ describe('for any cluster history', () => {
       if (ended) expect([isAllWhole, serverNames.every((name) => isUp(one, name))]).toEqual([true, true]);
       if (!isOpen(steps, 'stop') || current === null) return;
       turns.restart += 1;
-      expect(isAllWhole).toBe(true);
+      for (const stream of one.streams.filter(({ on }) => on.includes(current))) {
+        const others = stream.on.filter((name) => name !== current);
+        const inSync = others.filter((name) => isReplicaInSync(one, stream, name));
+        expect(inSync.length).toBeGreaterThanOrEqual(Math.min(others.length, Math.floor(stream.on.length / 2) + 1));
+      }
       expect(serverNames.filter((name) => !isUp(one, name))).toEqual([]);
       expect(one.metaLeader()).not.toBeNull();
     },

@@ -1,14 +1,23 @@
+import type { LocalMs } from '../../base/time';
 import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isLasting } from '../../cluster/model/consumer-plan';
 import { isInLameDuck, isLate, isNotResponding } from '../../cluster/model/presence';
-import { maxLeaderMoves, planLeadersOff } from '../leaders/leaders';
+import { movesOff, type LeaderMove } from '../leaders/leaders';
 import type { EvacuationCluster } from '../evacuation/evacuation';
-import { isChanging, leaderOf } from '../preconditions/group';
+import { isChanging, leaderOf, type ReplicatedAsset } from '../preconditions/group';
 import type { ChecklistStep, ChecklistStepState } from './checklist';
 
 /** Whether the stream's account API is reachable, so that its leader can be asked to step down. */
 export type IsAccountReachable = (stream: StreamModel) => boolean;
 
 export type StepWithId<Id extends ChecklistStep['id']> = Extract<ChecklistStep, { readonly id: Id }>;
+
+export interface LeaderTerms {
+  /** Default: `true`. */
+  readonly hasSystemUser?: boolean;
+  /** When the leaders began to leave the server. Those of newer groups may stay, or a busy cluster would never get done. */
+  readonly leavingSince?: LocalMs | null;
+}
 
 /**
  * Leaders that another peer could take over. The rest go down with the server, or step down by themselves in lame duck
@@ -19,27 +28,39 @@ export function leadersStep(
   server: ServerModel,
   isReached: IsAccountReachable,
   consumers: readonly ConsumerModel[] = [],
+  { hasSystemUser = true, leavingSince = null }: LeaderTerms = {},
 ): StepWithId<'leaders'> {
-  const plan = planLeadersOff({ servers, streams, consumers, rateOf: () => null, isReached }, server.name);
+  const isAwaited = ({ stream, consumer }: LeaderMove) =>
+    leavingSince === null || ((consumer ?? stream).created ?? 0) + stream.clockShift < leavingSince;
+  const moves = movesOff({ servers, streams, consumers, rateOf: () => null, isReached }, server.name).filter(isAwaited);
   const leadsMeta = server.metaRole === 'leader';
-  const led = [...streams, ...consumers].filter((one) => leaderOf(one) === server.name && one.replicas.length > 1);
+  const lacksSystemUser = leadsMeta && !hasSystemUser;
+  const led = ledBy(server, [...streams, ...consumers.filter(isLasting)]);
   const streamsOfLed = new Set(led.map((one) => ('stream' in one ? one.stream : one.key)));
   const unreached = streams.filter(
     (stream) => streamsOfLed.has(stream.key) && !isReached(stream) && !isChanging(stream),
   );
   const inaccessible = [...new Set(unreached.map(({ account }) => account))];
-  // A full plan leaves the rest for the next one.
-  const staying = plan.moves.length < maxLeaderMoves ? led.length - plan.moves.length : 0;
-  return { id: 'leaders', state: state(), streams: plan.moves.length, staying, inaccessible, leadsMeta };
+  const staying = led.length - moves.length;
+  const counts = { streams: moves.length, staying, inaccessible, leadsMeta };
+  return { id: 'leaders', state: state(), ...counts, ...(lacksSystemUser && { lacksSystemUser }) };
 
   function state(): ChecklistStepState {
     if (isNotResponding(server.presence)) return 'skipped';
     if (isInLameDuck(server.presence)) return leadsMeta ? 'busy' : 'skipped';
     if (server.presence.kind === 'unknown' || server.leads === null || server.metaRole === 'unknown') return 'unknown';
-    if (plan.moves.length > 0 || leadsMeta) return 'open';
-    if (inaccessible.length > 0) return 'blocked';
+    if (moves.length > 0 || (leadsMeta && hasSystemUser)) return 'open';
+    if (inaccessible.length > 0 || lacksSystemUser) return 'blocked';
     return staying > 0 ? 'skipped' : 'done';
   }
+}
+
+/** The replicated groups that a server leads. */
+export function ledBy<Group extends ReplicatedAsset>(
+  { name }: ServerModel,
+  groups: readonly Group[],
+): readonly Group[] {
+  return groups.filter((one) => leaderOf(one) === name && one.replicas.length > 1);
 }
 
 /**

@@ -1,6 +1,8 @@
 import * as v from 'valibot';
 import { serverName, type ServerName } from '../../base/ids';
-import { localMs, type LocalMs } from '../../base/time';
+import { localMs, type DurationMs, type LocalMs } from '../../base/time';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
+import { isInService } from '../../cluster/model/presence';
 
 /** The permission to stop a server. A cluster has one at most. */
 export interface StopGrant {
@@ -14,11 +16,25 @@ export interface StopGrant {
   readonly until: LocalMs;
 }
 
+/** `unreadable`: the document is damaged, so nobody knows whether a server holds the grant. */
+export type StoredGrant = StopGrant | 'unreadable' | null;
+
+export const longestGrant: DurationMs = 24 * 3_600_000;
+
+/** Names an unreadable grant in the request that cancels it. */
+export const unknownHolder = '?';
+
 /** All pages are one holder, so that a colleague can continue. */
 export const pageHolder = '';
 
-export function isHeldBy(grant: StopGrant | null, server: ServerName, holder: string): boolean {
-  return grant?.server === server && grant.holder === holder;
+export function isHeldBy(grant: StoredGrant, server: ServerName, holder: string): boolean {
+  return grant !== 'unreadable' && grant?.server === server && grant.holder === holder;
+}
+
+/** Whether its server may still stop. A page restarts its server once, and a script may do so twice. */
+export function isBinding({ server, holder, process }: StopGrant, { servers }: ClusterModel): boolean {
+  const own = servers.get(server);
+  return own !== undefined && isInService(own.presence) && (holder !== pageHolder || own.id === process);
 }
 
 const time = v.pipe(v.number(), v.finite(), v.transform(localMs));
@@ -31,6 +47,7 @@ const stored = v.object({
   until: time,
 });
 
-export function readStopGrant(value: unknown): StopGrant | null {
-  return v.parse(v.fallback(v.nullable(stored), null), value);
+export function readStopGrant(value: unknown): StoredGrant {
+  const read = v.safeParse(v.nullable(stored), value);
+  return read.success ? read.output : 'unreadable';
 }

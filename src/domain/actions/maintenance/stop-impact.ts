@@ -1,17 +1,25 @@
 import type { ServerName } from '../../base/ids';
 import { failureImpactOf, type FailureImpactCluster } from '../../cluster/failure-impact/failure-impact';
 import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
-import { isInService } from '../../cluster/model/presence';
+import { isLasting } from '../../cluster/model/consumer-plan';
+import { isInService, isResponding } from '../../cluster/model/presence';
 import type { EvacuationCluster } from '../evacuation/evacuation';
+import type { NamedConsumer, NamedStream } from './checklist';
 
 /** What is unavailable while one server is down. */
 export interface StopImpact {
   readonly streams: readonly StreamModel[];
-  /** Durable consumers that stop although their stream does not. */
+  /** Durable and long-lived consumers that stop although their stream does not. */
   readonly consumers: readonly ConsumerModel[];
   readonly stopsMeta: boolean;
   /** `false`: there may be more. */
   readonly isComplete: boolean;
+}
+
+/** The same without the rows, which a page already has. */
+export interface NamedImpact extends Pick<StopImpact, 'stopsMeta' | 'isComplete'> {
+  readonly streams: readonly NamedStream[];
+  readonly consumers: readonly NamedConsumer[];
 }
 
 /** Before the stop this is a forecast, and after it the state. */
@@ -22,8 +30,8 @@ export function stopImpactOf(
 ): StopImpact {
   const isHere = ({ replicas }: StreamModel | ConsumerModel) => replicas.some(({ server }) => server === name);
   const streams = cluster.streams.filter(isHere);
-  const durable = consumers.filter((one) => one.config?.durable !== false && isHere(one));
-  const impact = failureImpactOf({ ...cluster, streams, consumers: durable }, [name]);
+  const lasting = consumers.filter((one) => isLasting(one) && isHere(one));
+  const impact = failureImpactOf({ ...cluster, streams, consumers: lasting }, [name]);
   const stopping = [...impact.streams.stops, ...impact.streams.without];
   const stopped = new Set(stopping.map(({ key }) => key));
   const { stops = [], without = [], notKnown = [] } = impact.consumers ?? {};
@@ -35,21 +43,22 @@ export function stopImpactOf(
   };
 }
 
-/** Whether all streams are known, and the consumers of those on this server. */
+/** Whether the streams on this server are known, and their consumers. A server that responds reports all of its own. */
 export function areAssetsRead(
-  { accounts, streams }: EvacuationCluster,
+  { accounts, streams, servers }: EvacuationCluster,
   consumers: readonly ConsumerModel[],
   name: ServerName,
 ): boolean {
+  const responds = servers.some((server) => server.name === name && isResponding(server.presence));
   const read = new Set(consumers.map(({ stream }) => stream));
   const here = streams.filter(({ replicas }) => replicas.some(({ server }) => server === name));
   return (
-    accounts.every((account) => account.streams === 'complete') &&
+    accounts.every((account) => account.streams === 'complete' || (account.streams === 'unknown' && responds)) &&
     here.every((stream) => (stream.consumers?.count ?? 0) === 0 || read.has(stream.key))
   );
 }
 
-export function assetsOf({ streams, consumers }: StopImpact): readonly string[] {
+export function assetsOf({ streams, consumers }: NamedImpact): readonly string[] {
   return [...streams, ...consumers].map(({ key }) => key);
 }
 

@@ -3,7 +3,7 @@ import type { ClusterModel, RaftGroup, ReplicaModel, StreamModel } from '../../c
 import { isInService } from '../../cluster/model/presence';
 import { isEmptyReplica } from '../../cluster/raft/store-status';
 import { isTooOld, type PermitContext, type Verification } from '../commands/action';
-import type { PlanBasis, VerifiedResult } from '../commands/command';
+import type { Plan, PlanBasis, VerifiedResult } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 
 /** A stream or consumer with its Raft group. */
@@ -28,17 +28,6 @@ export function sameBasis(a: PlanBasis, b: PlanBasis): boolean {
   return a.leader === b.leader && a.members.join('\n') === b.members.join('\n') && a.asked === b.asked;
 }
 
-/**
- * Followers that are in service, seen by the leader, and have the data: any of them can serve as soon as it is elected.
- */
-export function successors({ replicas }: ReplicatedAsset): readonly ServerName[] {
-  return replicas.flatMap(({ server, role, presence, contact, store }) => {
-    if (server === null || role !== 'follower' || !isInService(presence)) return [];
-    if (contact.kind !== 'fresh' && contact.kind !== 'late') return [];
-    return isEmptyReplica(store) || (store.kind === 'behind' && store.catchUp !== null) ? [] : [server];
-  });
-}
-
 /** Why a group cannot be changed at all, or `null`. */
 export function groupRefusal(
   model: ClusterModel,
@@ -53,25 +42,23 @@ export function groupRefusal(
 }
 
 /** Why the group's state does not allow its leader to step down, or `null`. */
-export function stepDownRefusal(group: ReplicatedAsset, preferred: ServerName | null): RefusalReason | null {
-  const { have, need, of } = group.group.quorum;
+export function stepDownRefusal({ group }: ReplicatedAsset, ofSuccessors: RefusalReason | null): RefusalReason | null {
+  const { have, need, of } = group.quorum;
   if (of < 2) return 'oneCopy';
-  const others = successors(group);
-  if (others.length === 0) return 'noOtherMember';
-  if (preferred !== null && !others.includes(preferred)) return 'preferredUnfit';
-  return have !== null && (have > need || have === of) ? null : 'noSpareVote';
+  return ofSuccessors ?? (have !== null && (have > need || have === of) ? null : 'noSpareVote');
 }
 
 /** Checks that there is a new leader. */
 export function verifyStepDown(
   group: ReplicatedAsset | undefined,
-  basis: PlanBasis,
+  { basis, effect }: Plan,
   preferred: ServerName | null,
 ): Verification {
   const leader = group === undefined ? null : leaderOf(group);
   if (leader === null) return { kind: 'open', reason: 'leaderless' };
   if (leader === basis.leader) return { kind: 'open', reason: 'timeout' };
-  if (preferred !== null && leader !== preferred) return { kind: 'open', reason: 'otherLeader' };
+  const isUnfit = effect.kind === 'leaderChanges' && effect.chosen !== undefined && !effect.candidates.includes(leader);
+  if (isUnfit || (preferred !== null && leader !== preferred)) return { kind: 'open', reason: 'otherLeader' };
   return { kind: 'done', result: { kind: 'leads', leader } };
 }
 

@@ -10,6 +10,7 @@ import type { RefusalReason } from '../commands/refusal';
 import { sameBasis } from '../preconditions/group';
 import { consumerCreate, consumerUpdate } from './consumer-config';
 import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery';
+import { withGrantedStop } from './granted-stop';
 import { withLostAcks } from './lost-acks';
 import { withLostPositions } from './lost-positions';
 import { metaRescue } from './meta-rescue';
@@ -62,7 +63,10 @@ const actions: Actions = {
 /** Plans a command against the current model. */
 export function planCommand(model: ClusterModel, command: Command, context: PermitContext): Plan {
   const own = withinLevel(model, planOf(model, command.kind, command, context), context);
-  const plan = [withRemoval, withLostAcks, withLostPositions].reduce((made, add) => add(made, model, context), own);
+  const plan = [withGrantedStop, withRemoval, withLostAcks, withLostPositions].reduce(
+    (made, add) => add(made, model, context),
+    own,
+  );
   const place = accountAndDomainOf(command);
   if (place === null) return plan;
   const { cli, olderCli } = plan;

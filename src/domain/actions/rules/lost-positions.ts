@@ -1,6 +1,7 @@
 import type { ConsumerKey, ServerName, StreamKey } from '../../base/ids';
 import type { Version } from '../../base/version';
 import type { ClusterModel, ConsumerModel, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
+import { isLasting } from '../../cluster/model/consumer-plan';
 import { consumersOf } from '../../cluster/model/stream-consumers';
 import { expiresSooner } from '../../config/removal/consumers';
 import { allServersSupport, type PermitContext } from '../commands/action';
@@ -52,7 +53,7 @@ function onForgetfulServer(model: ClusterModel, stream: StreamKey): readonly Con
   const isForgetful = ({ server }: ReplicaModel) =>
     forgetsUpdatedStreams((server && model.servers.get(server)?.version) ?? null);
   const isExposed = ({ replicas, config }: ConsumerModel) =>
-    config?.durable !== false && replicas.length === 1 && replicas.every(isForgetful);
+    isLasting({ config }) && replicas.length === 1 && replicas.every(isForgetful);
   return keysOf(consumersOf(model, stream).filter(isExposed));
 }
 

@@ -2,7 +2,6 @@ import type { DomainName, ServerName } from '../../base/ids';
 import { domainOptions, natsCommand } from '../../base/shell';
 import type { Version } from '../../base/version';
 import type { ClusterModel, MetaGroup } from '../../cluster/model/cluster-model';
-import { isInService } from '../../cluster/model/presence';
 import {
   allServersSupport,
   commonRefusal,
@@ -11,9 +10,10 @@ import {
   type Action,
   type PermitContext,
 } from '../commands/action';
-import type { Command, LeaderPlacement, Permit, Plan } from '../commands/command';
+import type { Command, LeaderChange, LeaderPlacement, Permit, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 import { preferredSince } from '../preconditions/min-versions';
+import { leaderChangeOf, metaSuccessionOf, successionRefusal, type Succession } from '../preconditions/successor';
 
 type MetaStepDownCommand = Extract<Command, { kind: 'metaStepDown' }>;
 
@@ -49,14 +49,17 @@ export function permitMetaStepDown(model: ClusterModel, command: MetaStepDownCom
 function planMetaStepDown(model: ClusterModel, command: MetaStepDownCommand, context: PermitContext): Plan {
   const meta = model.metas.get(command.domain);
   const leader = meta?.leadership.kind === 'led' ? meta.leadership.by : null;
+  const effect = effectOf(model, meta, command);
+  const sent =
+    effect.chosen === undefined ? command : { kind: command.kind, domain: command.domain, preferred: effect.chosen };
   return {
     command,
     permit: permitMetaStepDown(model, command, context),
     // Peer changes do not matter here: the action targets only the leader.
     basis: { leader, members: [] },
-    effect: effectOf(model, meta, command),
-    request: { subject: stepDownSubject(command.domain), body: bodyOf(command) },
-    cli: cli(command),
+    effect,
+    request: { subject: stepDownSubject(command.domain), body: bodyOf(sent) },
+    cli: cli(sent),
     madeAt: context.now,
   };
 }
@@ -71,10 +74,10 @@ function refusal(model: ClusterModel, command: MetaStepDownCommand, context: Per
   const { preferred, within } = command;
   if (!allServersSupport(model, preferred === null && within?.kind !== 'tag' ? since : preferredSince))
     return 'versionTooOld';
-  const others = candidates(model, meta);
-  if (others.length === 0) return 'noOtherMember';
-  if (!others.some((name) => isWithin(model, name, within))) return 'nobodyThere';
-  return command.preferred === null || others.includes(command.preferred) ? null : 'preferredUnfit';
+  const all = metaSuccessionOf(model.servers, meta);
+  const there = successionWithin(model, all, within);
+  const isEmpty = ({ fit, unfit }: Succession) => fit.length + unfit.length === 0;
+  return isEmpty(there) && !isEmpty(all) ? 'nobodyThere' : successionRefusal(there, preferred);
 }
 
 function isLeaderNotResponding(model: ClusterModel, { leadership }: MetaGroup): boolean {
@@ -83,22 +86,23 @@ function isLeaderNotResponding(model: ClusterModel, { leadership }: MetaGroup): 
   return presence === 'silent' || presence === 'neverHeard';
 }
 
-/** Peers that are in service and seen by the leader; no others could win an election. */
-function candidates(model: ClusterModel, { peers, leadership }: MetaGroup): readonly ServerName[] {
-  return peers.flatMap(({ server, contact }) => {
-    if (server === null || (leadership.kind === 'led' && leadership.by === server)) return [];
-    const presence = model.servers.get(server)?.presence;
-    return presence !== undefined && isInService(presence) && contact.kind !== 'lost' ? [server] : [];
-  });
+function effectOf(
+  model: ClusterModel,
+  meta: MetaGroup | undefined,
+  { preferred, within }: MetaStepDownCommand,
+): LeaderChange {
+  const all = meta ? metaSuccessionOf(model.servers, meta) : { fit: [], best: [], unfit: [] };
+  const canChoose = allServersSupport(model, preferredSince);
+  return {
+    ...leaderChangeOf(successionWithin(model, all, within), preferred, canChoose),
+    places: placesOf(model, all.fit),
+  };
 }
 
-function effectOf(model: ClusterModel, meta: MetaGroup | undefined, { within }: MetaStepDownCommand): Plan['effect'] {
-  const others = meta ? candidates(model, meta) : [];
-  return {
-    kind: 'leaderChanges',
-    candidates: others.filter((name) => isWithin(model, name, within)),
-    places: placesOf(model, others),
-  };
+function successionWithin(model: ClusterModel, all: Succession, within: LeaderPlacement | undefined): Succession {
+  const isThere = (name: ServerName) => isWithin(model, name, within);
+  const [fit, best] = [all.fit.filter(isThere), all.best.filter(isThere)];
+  return { fit, best: best.length > 0 ? best : fit, unfit: all.unfit.filter(({ server }) => isThere(server)) };
 }
 
 function isWithin(model: ClusterModel, name: ServerName, within: LeaderPlacement | undefined): boolean {

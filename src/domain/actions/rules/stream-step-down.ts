@@ -9,11 +9,11 @@ import {
   groupRefusal,
   isChanging,
   stepDownRefusal,
-  successors,
   verifyStepDown,
   type ReplicatedAsset,
 } from '../preconditions/group';
 import { preferredSince } from '../preconditions/min-versions';
+import { leaderChangeOf, successionOf, successionRefusal } from '../preconditions/successor';
 
 type StreamStepDown = Extract<Command, { kind: 'streamStepDown' }>;
 type ConsumerStepDown = Extract<Command, { kind: 'consumerStepDown' }>;
@@ -34,7 +34,7 @@ export const streamStepDown: Action<StreamStepDown> = {
       cli: ['stream cluster step-down', stream?.name ?? ''],
     });
   },
-  verdict: (model, { basis }, { stream, preferred }) => verifyStepDown(model.streams.get(stream), basis, preferred),
+  verdict: (model, plan, { stream, preferred }) => verifyStepDown(model.streams.get(stream), plan, preferred),
 };
 
 /**
@@ -54,8 +54,7 @@ export const consumerStepDown: Action<ConsumerStepDown> = {
       cli: ['consumer cluster step-down', stream?.name ?? '', consumer?.name ?? ''],
     });
   },
-  verdict: (model, { basis }, { consumer, preferred }) =>
-    verifyStepDown(model.consumers.get(consumer), basis, preferred),
+  verdict: (model, plan, { consumer, preferred }) => verifyStepDown(model.consumers.get(consumer), plan, preferred),
 };
 
 interface StepDownTarget {
@@ -74,13 +73,16 @@ function stepDownPlan(
 ): Plan {
   const reason = refusal(model, command.preferred, context, stream, group);
   const prefix = stream ? context.apiPrefix(stream.account, stream.domain) : null;
+  const succession = stream && group ? successionOf(model.servers, stream, group) : { fit: [], best: [], unfit: [] };
+  const effect = leaderChangeOf(succession, command.preferred, allServersSupport(model, preferredSince));
+  const preferred = effect.chosen ?? command.preferred;
   return {
     command,
     permit: reason === null ? { kind: 'allowed' } : { kind: 'refused', reason },
     basis: group ? basisOf(group) : { leader: null, members: [] },
-    effect: { kind: 'leaderChanges', candidates: group ? successors(group) : [] },
-    request: prefix && { subject: [...prefix, ...tokens], body: stepDownBody(command.preferred) },
-    cli: natsCommand(call, names, command.preferred === null ? [] : [`--preferred=${command.preferred}`]),
+    effect,
+    request: prefix && { subject: [...prefix, ...tokens], body: stepDownBody(preferred) },
+    cli: natsCommand(call, names, preferred === null ? [] : [`--preferred=${preferred}`]),
     madeAt: context.now,
   };
 }
@@ -101,5 +103,5 @@ function refusal(
   if (state !== null) return state;
   if (isChanging(stream)) return 'changing';
   if (preferred !== null && !allServersSupport(model, preferredSince)) return 'versionTooOld';
-  return stepDownRefusal(group, preferred);
+  return stepDownRefusal(group, successionRefusal(successionOf(model.servers, stream, group), preferred));
 }

@@ -58,8 +58,13 @@ const maxPlanAttempts = 20;
 /** The service lets a tenant start one more action every 2 s. */
 const rateLimitPauses = 4;
 
-/** These are about one group's replicas, and say nothing about the next step. */
-const ownReasons: readonly string[] = ['othersIncomplete', 'preferredUnfit'] satisfies RefusalReason[];
+/** These are about one group, and say nothing about the next step. A group that is not reported may have been deleted. */
+const ownReasons: readonly string[] = [
+  'othersIncomplete',
+  'preferredUnfit',
+  'successorDamaged',
+  'notReported',
+] satisfies RefusalReason[];
 
 /**
  * Runs the steps in order, planning each just before it runs. Passes over a group that is not in sync, and stops at any

@@ -4,9 +4,11 @@ import type { LocalMs } from '../../base/time';
 import type { ApiFacts } from '../facts/api-facts';
 import { lastSeenAt, type ClusterFacts } from '../facts/facts';
 import { blockKey, holdersIn, type BlockKey, type Inventory } from '../inventory/inventory';
+import { noAssessment, type Assessment } from '../model/assessment';
 import type { ClusterModel, MetaGroup } from '../model/cluster-model';
 import { tallyOf } from '../model/tally';
 import { assembleAccounts } from './accounts';
+import { assessStreams } from './assessed-streams';
 import { concerningAccount } from './concerning-account';
 import { assembleConsumers, withConsumerChanges } from './consumers';
 import type { MembershipView } from './forget';
@@ -24,8 +26,8 @@ import { assembleBlocks, streamsOf, type StreamBlock } from './streams';
 import { summarise } from './summarise';
 import { withUnreadPorts } from './unread-ports';
 
-/** The blocks of each assembled model. A plain copy of a model has none. */
-const blocksOf = new WeakMap<ClusterModel, ReadonlyMap<BlockKey, StreamBlock>>();
+/** The streams of each assembled model as the servers report them, without the assessment. A plain copy of a model has none. */
+const reportedIn = new WeakMap<ClusterModel, Pick<Assembled, 'blocks'> & Pick<ClusterModel, 'streams'>>();
 
 /**
  * Builds the model from the facts at `now`. Pure; `previous` only preserves the identity of unchanged objects and the
@@ -36,17 +38,24 @@ export function assemble(
   inventory: Inventory,
   previous: ClusterModel | null,
   now: LocalMs,
+  assessment: Assessment = noAssessment,
 ): ClusterModel {
   const seen = snapshotServers(facts, now);
-  const before = previous ? blocksOf.get(previous) : undefined;
+  const earlier = previous ? reportedIn.get(previous) : undefined;
+  const before = earlier?.blocks;
   const { api } = facts;
   const { context, metas, blocks } = api
     ? fromApi(seen, api, inventory, previous)
     : fromServers(seen, inventory, previous);
-  const streams = streamsOf(blocks, before, previous?.streams);
-  const rows = [...blocks.values()].map((block) => block.rows);
+  const reported = streamsOf(blocks, before, earlier?.streams ?? previous?.streams);
+  const assessed = assessStreams(reported, assessment);
+  const streams = assessed === reported ? reported : keepMapIdentity(previous?.streams, assessed);
+  const rows = [...blocks.values()].map((block) => assessStreams(block.rows, assessment));
   const tally = tallyOf(rows);
-  const servers = keepMapIdentity(previous?.servers, assembleServers(context, metas, tally, previous?.servers));
+  const servers = keepMapIdentity(
+    previous?.servers,
+    assembleServers(context, metas, tally, assessment, previous?.servers),
+  );
   const accounts = assembleAccounts(context, blocks.values(), previous?.accounts);
   const parts = { link: facts.link.state, servers, metas, accounts };
   const isRead = [...accounts.values()].every((account) => account.streams !== 'reading');
@@ -62,7 +71,7 @@ export function assemble(
     rounds: assembleRounds(context, previous?.rounds),
     summary: keepIdentity(previous?.summary, summarise({ ...parts, ...judged, reading, ...listing }, tally, rows)),
   };
-  blocksOf.set(model, blocks);
+  reportedIn.set(model, { blocks, streams: reported });
   return model;
 }
 
@@ -96,7 +105,7 @@ function fromServers(seen: AssemblyContext, inventory: Inventory, previous: Clus
   return {
     context,
     metas,
-    blocks: assembleBlocks(context, inventory, peers, previous ? blocksOf.get(previous) : undefined),
+    blocks: assembleBlocks(context, inventory, peers, previous ? reportedIn.get(previous)?.blocks : undefined),
   };
 }
 
@@ -110,13 +119,13 @@ function fromApi(seen: AssemblyContext, api: ApiFacts, inventory: Inventory, pre
 
 /** A model's streams, grouped by domain and account. */
 export function blocksIn(model: ClusterModel): ReadonlyMap<BlockKey, StreamBlock> {
-  return blocksOf.get(model) ?? new Map<BlockKey, StreamBlock>();
+  return reportedIn.get(model)?.blocks ?? new Map<BlockKey, StreamBlock>();
 }
 
 /** A copy of the model with other consumers for some streams, and the same blocks. */
 export function withConsumers(model: ClusterModel, changes: ClusterModel['consumersByStream']): ClusterModel {
   const copy = { ...model, ...withConsumerChanges(model, changes) };
-  blocksOf.set(copy, blocksIn(model));
+  reportedIn.set(copy, reportedIn.get(model) ?? { blocks: new Map(), streams: model.streams });
   return copy;
 }
 

@@ -113,8 +113,9 @@ describe('a stream that its server no longer reports', () => {
   it('is kept if the server started less than a minute ago, since it lists its streams late', () => {
     const started = (ms: number) => gone.changeServer('n1', { started: ms });
     const twice = (ms: number) => [...started(ms).poll(6_000), ...started(ms).poll(8_000)];
-    expect(forgotten(twice(6_020 - startupGracePeriod))).toBe(false);
-    expect(forgotten(twice(6_019 - startupGracePeriod))).toBe(true);
+    const beforeStart = { lastSeen: at(-startupGracePeriod) };
+    expect(forgotten(twice(6_020 - startupGracePeriod), beforeStart)).toBe(false);
+    expect(forgotten(twice(6_019 - startupGracePeriod), beforeStart)).toBe(true);
   });
 
   it('is kept if one of the two responses predates a restart', () => {

@@ -1,5 +1,6 @@
 import { streamKey, type AccountId, type DomainName, type ServerName, type StreamName } from '../../base/ids';
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
+import { upSinceOf } from '../facts/facts';
 import { latestResponses } from '../facts/listing';
 import type { AssemblyContext } from './server-snapshots';
 
@@ -69,15 +70,21 @@ function leftGroup(holder: ServerName, { lastSeen }: ForgetCandidate, { names, a
   return names !== null && at !== null && at > lastSeen && !names.has(holder);
 }
 
-function isAbsentFrom(holder: ServerName, { account, name }: ForgetCandidate, { snapshots }: AssemblyContext): boolean {
+function isAbsentFrom(
+  holder: ServerName,
+  { account, name, lastSeen }: ForgetCandidate,
+  { snapshots }: AssemblyContext,
+): boolean {
   const snapshot = snapshots.get(holder);
   const statsz = snapshot?.facts?.statsz[0];
   if (!snapshot?.responding || !snapshot.facts || !statsz) return false;
   const answers = latestResponses(snapshot.facts, account, name);
+  // A stream that was reported since this process started is not one that it has yet to load.
+  const gracePeriod = lastSeen > upSinceOf(statsz) ? 0 : startupGracePeriod;
   return (
     answers.length === 2 &&
     answers.every(
-      ({ stamp, named }) => !named && stamp.id === statsz.stamp.id && stamp.time - statsz.started > startupGracePeriod,
+      ({ stamp, named }) => !named && stamp.id === statsz.stamp.id && stamp.time - statsz.started > gracePeriod,
     )
   );
 }

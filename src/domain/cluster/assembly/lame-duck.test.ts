@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
+import { decisionOn, rollingRestart } from '../../../testing/maintenance';
 import { Replay } from '../../../testing/replay';
-import { rollingRestart } from '../../actions/maintenance/rolling-restart';
 import { evacuationClusterOf } from '../../actions/evacuation/evacuation';
-import { successors } from '../../actions/preconditions/group';
+import { successionOf } from '../../actions/preconditions/successor';
 import { domainName, serverName } from '../../base/ids';
 import { serverMs } from '../../base/time';
 import { constraintsOf, obstacles, placementContext } from '../placement/constraints';
@@ -29,7 +29,7 @@ function announced(): Replay {
 const serverOf = ({ model }: Replay, name = 'n3') => model.servers.get(serverName(name))!;
 const metaOf = ({ model }: Replay) => model.metas.get(hub)!;
 const restartOf = ({ model }: Replay, since = serverMs(at(0) + 3_600_000)) =>
-  rollingRestart(evacuationClusterOf(model), hub, since, () => true);
+  rollingRestart(evacuationClusterOf(model), hub, since);
 const states = (replay: Replay) =>
   Object.fromEntries(restartOf(replay).steps.map(({ id, state }) => [id, state] as const));
 
@@ -68,13 +68,13 @@ describe('a server in lame duck mode that keeps responding', () => {
     const one = announced().stream('ONE')!;
     const found = obstacles(one, constraintsOf(one, context), model.servers.get(serverName('n3'))!, [], context);
     expect(found).toEqual([{ kind: 'leaving' }]);
-    expect(successors(announced().stream('ORDERS')!)).toEqual(['n2']);
+    expect(successionOf(model.servers, announced().stream('ORDERS')!).fit).toEqual(['n2']);
   });
 
   it('is the current server of a rolling restart until it has restarted', () => {
     const replay = announced();
     expect(restartOf(replay).current).toBe('n3');
-    expect(states(replay)).toEqual({ whole: 'skipped', leaders: 'skipped', stop: 'busy', start: 'locked' });
+    expect(states(replay)).toEqual({ ready: 'skipped', leaders: 'skipped', stop: 'busy', start: 'locked' });
     replay.then(6_100, leaving.kill('n3').nextPoll(6_000));
     expect(states(replay)).toMatchObject({ stop: 'busy', start: 'locked' });
     replay.then(8_100, leaving.kill('n3').nextPoll(8_000));
@@ -85,14 +85,12 @@ describe('a server in lame duck mode that keeps responding', () => {
     expect(restartOf(replay).current).toBe('n2');
   });
 
-  it('blocks a rolling restart from starting', () => {
+  it('blocks the stop of another server', () => {
     const { model } = announced();
-    expect(rollingRestart(evacuationClusterOf(model), hub, null, () => true).steps).toMatchObject([
-      {
-        id: 'whole',
-        state: 'blocked',
-        blockers: [{ kind: 'leaving', servers: ['n3'] }, { kind: 'noSpareVote' }, {}],
-      },
+    expect(decisionOn(evacuationClusterOf(model), 'n2')?.blockers).toMatchObject([
+      { kind: 'leaving', servers: ['n3'] },
+      { kind: 'noSpareVote' },
+      { kind: 'notWhole' },
     ]);
   });
 });

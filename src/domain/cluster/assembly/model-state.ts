@@ -2,6 +2,7 @@ import type { LocalMs } from '../../base/time';
 import type { ClusterFacts } from '../facts/facts';
 import type { Inventory } from '../inventory/inventory';
 import { remember } from '../inventory/remember';
+import type { Assessment } from '../model/assessment';
 import type { ClusterModel } from '../model/cluster-model';
 import { assemble, blocksIn } from './assemble';
 
@@ -21,7 +22,12 @@ export function initialModelState(inventory: Inventory): ModelState {
 }
 
 /** Computes the next model and inventory from the facts at `now`. */
-export function advanceModel(state: ModelState, facts: ClusterFacts, now: LocalMs): AssembledModelState {
-  const model = assemble(facts, state.inventory, state.model, now);
+export function advanceModel(
+  state: ModelState,
+  facts: ClusterFacts,
+  now: LocalMs,
+  assessment?: Assessment,
+): AssembledModelState {
+  const model = assemble(facts, state.inventory, state.model, now, assessment);
   return { model, inventory: remember(state.inventory, blocksIn(model)) };
 }

@@ -1,5 +1,5 @@
 import type { AccountId, DomainName, StreamKey, StreamName } from '../../base/ids';
-import type { LocalMs } from '../../base/time';
+import { localMs, type LocalMs } from '../../base/time';
 import { currentListing } from '../facts/listing';
 import type { StreamModel } from '../model/cluster-model';
 import { isLost, type AssemblyContext, type ServerSnapshot } from './server-snapshots';
@@ -35,7 +35,14 @@ export function nameOnlyRow(context: AssemblyContext, input: NameOnlyInput): Str
   if (denied && !absent && snapshots.length > 0 && offline === null) return null;
   const isGone = absent && (denied || previous?.health === 'unreachable');
   const unreachable = context.live && (isGone || offline !== null);
+  const isNew =
+    context.live &&
+    !absent &&
+    offline === null &&
+    snapshots.length > 0 &&
+    snapshots.every(polledSince(account, localMs(0)));
   return {
+    ...(isNew && { flux: 'coming' }),
     key,
     domain,
     account,

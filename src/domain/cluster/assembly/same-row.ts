@@ -29,6 +29,7 @@ export function sameStream(a: StreamModel, b: StreamModel, slack: DurationMs): b
     a.intake === b.intake &&
     a.source === b.source &&
     a.spare === b.spare &&
+    a.flux === b.flux &&
     a.configuredReplicas === b.configuredReplicas &&
     a.cluster === b.cluster &&
     a.created === b.created &&

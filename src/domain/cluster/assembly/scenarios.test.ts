@@ -152,7 +152,7 @@ describe('a restart', () => {
     const replay = new Replay();
     replay.then(100, cluster.poll(0));
     replay.then(2_100, three.poll(2_000));
-    expect(replay.stream('LOCAL')).toMatchObject({ source: 'remembered', health: 'unknown' });
+    expect(replay.stream('LOCAL')).toMatchObject({ flux: 'going' });
     replay.then(4_100, three.poll(4_000));
     expect(replay.stream('LOCAL')).toBeUndefined();
     expect(replay.picture.inventory.blocks.get('\nAPP')?.has(streamName('LOCAL'))).toBe(false);

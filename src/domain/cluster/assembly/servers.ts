@@ -2,6 +2,7 @@ import { approximate, compare, subtract, type Count } from '../../base/count';
 import { keepIdentity } from '../../base/equality';
 import type { DomainName, ServerName } from '../../base/ids';
 import { upSinceOf, type Alarms, type ServerFacts } from '../facts/facts';
+import type { Assessment } from '../model/assessment';
 import type { HealthMark, MessageRate, MetaGroup, MetaRole, ServerHealth, ServerModel } from '../model/cluster-model';
 import { isUnhealthy } from '../model/health';
 import { isInLameDuck, isLate } from '../model/presence';
@@ -15,13 +16,14 @@ export function assembleServers(
   context: AssemblyContext,
   metas: ReadonlyMap<DomainName, MetaGroup>,
   { servers: tallies }: StreamTally,
+  assessment: Assessment,
   previous: ReadonlyMap<ServerName, ServerModel> | undefined,
 ): ReadonlyMap<ServerName, ServerModel> {
   const servers = new Map<ServerName, ServerModel>();
   for (const snapshot of context.snapshots.values()) {
     const before = previous?.get(snapshot.name);
     const fresh = serverModel(context, snapshot, metas.get(snapshot.domain), tallies.get(snapshot.name), before);
-    servers.set(snapshot.name, keepIdentity(before, fresh));
+    servers.set(snapshot.name, keepIdentity(before, { ...fresh, ...assessment.servers.get(snapshot.name) }));
   }
   return servers;
 }

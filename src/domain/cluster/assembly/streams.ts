@@ -16,6 +16,7 @@ import { blockKey, type BlockKey, type Inventory, type RememberedStream } from '
 import { isWrittenFrom } from '../inventory/remember';
 import type { ConsumerSet, StreamModel } from '../model/cluster-model';
 import { isAnyLate } from '../raft/same-poll';
+import { allowForComingAndGoing } from './coming-and-going';
 import { isDeleted, isForgotten, type MembershipView } from './forget';
 import { isNameOnly } from './name-only';
 import { nameOnlyRow } from './name-only-row';
@@ -179,12 +180,16 @@ function block(
     const previous = before?.rows.get(name);
     const configured = config?.replicas ?? remembered?.replicas ?? null;
     const isUnchanged =
-      steady && previous && isStreamUnchanged(previous, before.records.get(name), own, config, configured, slack);
+      steady &&
+      previous &&
+      previous.flux !== 'going' &&
+      isStreamUnchanged(previous, before.records.get(name), own, config, configured, slack);
     const row = isUnchanged
       ? previous
       : streamRow(context, { domain, account, accountName, name, records: own, config, remembered, previous });
     settled &&= row.source === 'reported';
-    if (!canBeDropped(row, own, remembered, membership, namesApply, context)) add(row);
+    if (!canBeDropped(row, own, remembered, membership, namesApply, context))
+      add(allowForComingAndGoing(context, row, own, previous));
   };
   const offline = offlineIn(context, input, records);
   for (const [name, own] of records) if (!offline.has(name)) include(name, own);

@@ -10,6 +10,7 @@ import { standaloneServers } from '../model/standalone-servers';
 import type { Summary } from '../model/summary';
 import type { ServerTally, StreamTally } from '../model/tally';
 import { countUnnamedServers } from '../model/unnamed-servers';
+import { criticalVoters } from '../model/usable-votes';
 import { metaVote } from '../model/votes';
 
 type SummaryInput = Pick<ClusterModel, 'link' | 'servers' | 'metas' | 'accounts'> &
@@ -85,7 +86,7 @@ function notRespondingServers({ servers }: SummaryInput): Summary['unresponsive'
 function metaNextLoss({ metas, servers }: SummaryInput): readonly ServerName[] {
   return [...metas.values()]
     .map((meta) => metaVote(meta, servers))
-    .flatMap((vote) => (vote !== null && vote.have === vote.need ? vote.voters : []));
+    .flatMap((vote) => (vote !== null && vote.have >= vote.need ? criticalVoters(vote) : []));
 }
 
 function markOf({ link, servers, metas, accounts, listing }: SummaryInput, tally: StreamTally): HealthMark {

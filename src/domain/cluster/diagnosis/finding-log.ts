@@ -5,6 +5,7 @@ import { historyLength } from '../model/history-query';
 import type { FindingCode } from './codes';
 import { compareSeverity, type Finding, type FindingSubject } from './finding';
 import { subjectKey } from './subjects';
+import { ofOutages } from './outage-times';
 
 /** The time for which one subject had one finding. */
 export interface FindingSpell extends Pick<Finding, 'code' | 'severity'> {
@@ -19,22 +20,6 @@ export interface FindingSpell extends Pick<Finding, 'code' | 'severity'> {
 }
 
 export const maxSpells = 10_000;
-
-/** The incident records tell of these. */
-const ofOutages: readonly FindingCode[] = [
-  'serverSilent',
-  'serverAbsent',
-  'serverStopped',
-  'serverUnheard',
-  'serverLeaving',
-  'metaNoQuorum',
-  'metaLeaderless',
-  'metaOneShort',
-  'streamUnreachable',
-  'streamNoQuorum',
-  'streamLeaderless',
-  'streamReduced',
-];
 
 /** The replicas of a server that is back are out of contact for a moment, which is part of its outage (ms). */
 const timeToRejoin: DurationMs = 60_000;

@@ -15,6 +15,8 @@ export interface Incident {
   /** `recovering`: no finding is open, but that is not proven yet. A `resolved` incident is listed for some minutes. */
   readonly phase: 'open' | 'recovering' | 'resolved';
   readonly resolvedAt: LocalMs | null;
+  /** The times in the record of its outage, if it has one. Show them with `timesOf`. */
+  readonly outage?: { readonly begin: LocalMs; readonly end: LocalMs | null } | undefined;
   /** Only if the cause is a server that was down. */
   readonly replicas?: ReplicaRecovery;
   /** `null` if there is none, it has run out, or the incident has become worse since. */

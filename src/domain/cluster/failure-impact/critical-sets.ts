@@ -2,8 +2,9 @@ import { mapInSteps, type Steps } from '../../../lib/steps';
 import { streamVote } from '../model/votes';
 import type { DomainName, ServerName } from '../../base/ids';
 import type { StreamModel } from '../model/cluster-model';
-import { failureGroups, losesQuorumWithout, type FailureGroup } from '../model/failure-groups';
+import { failureGroups, type FailureGroup } from '../model/failure-groups';
 import { metaFailureGroups } from '../model/resilience';
+import { stopsWithout } from '../model/usable-votes';
 import type { FailureImpactCluster } from './failure-impact';
 
 /** A minimal set of servers whose joint failure stops something. */
@@ -33,7 +34,7 @@ const budget = 1_500_000;
 /** The work between two yields, in the same unit: about 5 ms. */
 const yieldEvery = 20_000;
 
-type SearchGroup = Pick<FailureGroup, 'voters' | 'spare'> & { readonly streams: readonly StreamModel[] };
+type SearchGroup = Omit<FailureGroup, 'single'>;
 
 /**
  * Finds the smallest server sets that stop a meta group or a replicated stream. R1 streams are listed with each set but
@@ -50,6 +51,7 @@ export function* criticalSetSteps(cluster: FailureImpactCluster, maxSets: number
     ...all.filter(({ single }) => !single),
     ...metas.map((meta) => ({ ...meta, streams: [] })),
   ]
+    .flatMap(onceForEachSize)
     .filter(({ voters, spare }) => spare < voters.length)
     .sort((a, b) => a.spare - b.spare || b.streams.length - a.streams.length);
   yield;
@@ -57,13 +59,19 @@ export function* criticalSetSteps(cluster: FailureImpactCluster, maxSets: number
   const sets: CriticalSet[] = [];
   for (const { servers } of found) {
     const lost = new Set(servers);
-    const stops = all.filter((group) => losesQuorumWithout(group, lost));
+    const stops = all.filter((group) => stopsWithout(group, lost));
     const streamsIn = (single: boolean) => stops.flatMap((group) => (group.single === single ? group.streams : []));
-    const stoppedMetas = metas.filter((meta) => losesQuorumWithout(meta, lost)).map(({ domain }) => domain);
+    const stoppedMetas = metas.filter((meta) => stopsWithout(meta, lost)).map(({ domain }) => domain);
     sets.push({ servers, streams: streamsIn(false), single: streamsIn(true), metas: stoppedMetas });
     yield;
   }
   return { sets, more };
+}
+
+/** With a damaged replica or a missing route, the sets that stop a group differ in size. */
+function onceForEachSize(group: SearchGroup): readonly SearchGroup[] {
+  const sizes = group.have - group.need - group.spare + 1;
+  return sizes === 1 ? [group] : Array.from({ length: sizes }, (_, more) => ({ ...group, spare: group.spare + more }));
 }
 
 interface SetCandidate {
@@ -100,8 +108,9 @@ function* candidatesOf(
 ) {
   const candidates = new Map<string, SetCandidate>();
   const done = (cut: boolean) => ({ candidates: candidates.values(), cut });
-  for (const { voters, streams } of groups)
-    for (const servers of subsets(voters, size)) {
+  for (const group of groups)
+    for (const servers of subsets(group.voters, size)) {
+      const { streams, flaws } = group;
       // Sets without streams come last. Only enough to fill the list are needed, plus one to detect that there are
       // more.
       if (streams.length === 0 && candidates.size + found.length > maxSets) return done(true);
@@ -109,6 +118,7 @@ function* candidatesOf(
       spent.names += size * size;
       if (spent.names > budget) return done(true);
       if (Math.floor(before / yieldEvery) !== Math.floor(spent.names / yieldEvery)) yield;
+      if (flaws && !stopsWithout(group, new Set(servers))) continue;
       const key = servers.join(' ');
       const known = candidates.get(key);
       if (known) known.streams += streams.length;

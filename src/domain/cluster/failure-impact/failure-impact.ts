@@ -3,7 +3,8 @@ import type { DomainName, ServerName, StreamKey } from '../../base/ids';
 import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from '../model/cluster-model';
 import { isInService } from '../model/presence';
 import { isUnreported } from '../model/replica-size';
-import { consumerVote, isReplicated, metaVote, streamVote, type Voters } from '../model/votes';
+import { stopsWithout, usableVotes, type Voters } from '../model/usable-votes';
+import { consumerVote, isReplicated, metaVote, streamVote } from '../model/votes';
 import type { Quorum } from '../raft/quorum';
 
 /** The rows to evaluate. */
@@ -44,7 +45,7 @@ export interface MetaImpact {
 
 /** Rows by impact. A row in none of the lists is unaffected. */
 export interface RowImpacts<Row> {
-  /** Available now, but would have too few replicas left, or none. */
+  /** Available now, but would have too few replicas left that are intact and reach each other. */
   readonly stops: readonly Row[];
   /** Would lose their last responding replica and become unreadable. Most are also in `stops`. */
   readonly unreachable: readonly Row[];
@@ -78,7 +79,7 @@ export function failureImpactOf(cluster: FailureImpactCluster, chosen: Iterable<
     notKnown: inState('unknown', undefined),
     metas: cluster.metas.map((meta) => metaWithout(meta, servers, gone)),
     streams,
-    consumers: cluster.consumers === undefined ? null : consumersWithout(cluster.consumers, streams, gone),
+    consumers: cluster.consumers === undefined ? null : consumersWithout(cluster.consumers, streams, servers, gone),
     connections: connectionsOf(lost.map((name) => servers.get(name))),
     remaining: cluster.servers.filter(({ name, presence }) => isInService(presence) && !gone.has(name)).length,
   };
@@ -106,15 +107,10 @@ function metaWithout(
   const { domain, quorum: before, leadership } = meta;
   const vote = metaVote(meta, servers);
   if (vote === null) return { domain, fate: 'notKnown', before, after: before, moves: null };
-  const after = { ...before, have: left(vote, gone) };
-  const fate = vote.have < vote.need ? 'without' : after.have < after.need ? 'stops' : 'keeps';
+  const after = { ...before, have: usableVotes(vote, gone) };
+  const fate = vote.have < vote.need ? 'without' : stopsWithout(vote, gone) ? 'stops' : 'keeps';
   const moves = fate === 'keeps' && leadership.kind === 'led' && gone.has(leadership.by) ? leadership.by : null;
   return { domain, fate, before, after, moves };
-}
-
-/** The remaining votes. */
-function left({ voters, have }: Voters, gone: ReadonlySet<ServerName>): number {
-  return Math.max(0, have - voters.filter((name) => gone.has(name)).length);
 }
 
 interface ImpactRules<Row> {
@@ -132,8 +128,7 @@ const ofStreams: ImpactRules<StreamModel> = {
   isGone: ({ health }) => health === 'unreachable',
 };
 
-const ofConsumers: ImpactRules<ConsumerModel> = {
-  voteOf: consumerVote,
+const ofConsumers: Omit<ImpactRules<ConsumerModel>, 'voteOf'> = {
   isReachable: ({ presence, role }) => presence.kind === 'answering' && role !== 'pending',
   isGone: () => false,
 };
@@ -153,7 +148,7 @@ function impactsOf<Row extends Pick<StreamModel, 'group' | 'replicas'>>(
       continue;
     }
     const works = vote.have >= vote.need;
-    if (left(vote, gone) >= vote.need) {
+    if (!stopsWithout(vote, gone)) {
       keep += 1;
       const { leadership } = row.group;
       if (leadership.kind === 'led' && gone.has(leadership.by)) impacts.moves.push(row);
@@ -170,10 +165,11 @@ function impactsOf<Row extends Pick<StreamModel, 'group' | 'replicas'>>(
 function consumersWithout(
   consumers: readonly ConsumerModel[],
   streams: RowImpacts<StreamModel>,
+  servers: ReadonlyMap<ServerName, ServerModel>,
   gone: ReadonlySet<ServerName>,
 ): ConsumerImpacts {
   const stops = new Set<StreamKey>(streams.stops.map(({ key }) => key));
-  const own = impactsOf(consumers, ofConsumers, gone);
+  const own = impactsOf(consumers, { ...ofConsumers, voteOf: (row) => consumerVote(row, servers) }, gone);
   const others = new Set([...own.stops, ...own.without, ...own.notKnown]);
   const withStream = consumers.filter((row) => stops.has(row.stream) && !others.has(row));
   return {

@@ -36,6 +36,7 @@ import type { Leadership } from '../raft/leadership';
 import type { Quorum } from '../raft/quorum';
 import type { ContactStatus, LogStatus } from '../raft/replica-status';
 import type { StoreStatus } from '../raft/store-status';
+import type { ReplicaAssessment, ServerAssessment } from './assessment';
 import type { DeliveryStatus } from './delivery';
 import type { IntakeStatus, StreamHealth } from './health';
 import type { Summary } from './summary';
@@ -104,7 +105,7 @@ export interface MessageRate {
   readonly all: number;
 }
 
-export interface ServerModel {
+export interface ServerModel extends ServerAssessment {
   readonly name: ServerName;
   readonly id: ServerId | null;
   readonly version: string | null;
@@ -201,7 +202,7 @@ export interface MetaPeer {
 }
 
 /** One replica of a stream or consumer. */
-export interface ReplicaModel {
+export interface ReplicaModel extends ReplicaAssessment {
   readonly server: ServerName | null;
   readonly peer: PeerId | null;
   readonly role: 'leader' | 'follower' | 'single' | 'pending' | 'unknown';
@@ -250,6 +251,8 @@ export interface StreamModel {
   readonly name: StreamName;
   readonly source: StreamProvenance;
   readonly health: StreamHealth;
+  /** It is being created, or seems to be being deleted. Until the next poll, it does not count for the cluster's health. */
+  readonly flux?: 'coming' | 'going' | undefined;
   /** The servers' reason for not running the stream, for example that one is older than the version that created it. */
   readonly offline: string | null;
   readonly intake: IntakeStatus;

@@ -14,6 +14,11 @@ export function isLongLived({ durable, ackPolicy, memory, other }: ReportedConsu
   return threshold > 0 ? threshold > shortLife && !isOrdered : durable;
 }
 
+/** Whether its position is worth keeping: it is durable or long-lived, or that is not known. Clients replace the others. */
+export function isLasting({ config }: Pick<ConsumerModel, 'config'>): boolean {
+  return config === null || config.durable || isLongLived(config);
+}
+
 /** The server keeps it for an MQTT session, whose device may sleep for as long as it likes. */
 export function isMqttSession({ deliverSubject }: ReportedConsumerConfig): boolean {
   return deliverSubject?.startsWith('$MQTT.') === true;

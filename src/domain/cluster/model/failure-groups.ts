@@ -1,12 +1,10 @@
-import type { ServerName } from '../../base/ids';
 import type { StreamModel } from './cluster-model';
+import { spareVotes, type Voters } from './usable-votes';
 import { isReplicated, streamVote } from './votes';
 
 /** Available streams that the same server failures would stop. Among 10,000 streams, many share their servers. */
-export interface FailureGroup {
-  /** Sorted by name. */
-  readonly voters: readonly ServerName[];
-  /** How many of the voters can fail; one more stops the streams. */
+export interface FailureGroup extends Voters {
+  /** Any this many of the voters can fail. */
   readonly spare: number;
   /** R1, also by configuration: stops with its server. */
   readonly single: boolean;
@@ -33,22 +31,11 @@ function group(streams: Iterable<StreamModel>): readonly FailureGroup[] {
   for (const stream of streams) {
     const vote = streamVote(stream);
     if (vote === null || vote.have < vote.need) continue;
-    const spare = vote.have - vote.need;
     const single = !isReplicated(stream);
-    const key = `${String(spare)} ${String(single)} ${vote.voters.join(' ')}`;
+    const key = [vote.have, vote.need, single, vote.flaws && JSON.stringify(vote.flaws), ...vote.voters].join(' ');
     const known = groups.get(key);
     if (known) known.streams.push(stream);
-    else groups.set(key, { voters: vote.voters, spare, single, streams: [stream] });
+    else groups.set(key, { ...vote, spare: spareVotes(vote), single, streams: [stream] });
   }
   return [...groups.values()];
-}
-
-export function losesQuorumWithout(
-  { voters, spare }: Pick<FailureGroup, 'voters' | 'spare'>,
-  lost: ReadonlySet<ServerName>,
-) {
-  if (lost.size <= spare) return false;
-  let gone = 0;
-  for (const name of voters) if (lost.has(name)) gone += 1;
-  return gone > spare;
 }

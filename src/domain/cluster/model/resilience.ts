@@ -1,7 +1,8 @@
 import type { DomainName, ServerName } from '../../base/ids';
 import type { MetaGroup, ServerModel } from './cluster-model';
-import { failureGroups, losesQuorumWithout, type FailureGroup, type StreamRows } from './failure-groups';
+import { failureGroups, type FailureGroup, type StreamRows } from './failure-groups';
 import { isInService } from './presence';
+import { spareVotes, stopsWithout, type Voters } from './usable-votes';
 import { metaVote } from './votes';
 import { zoneKinds, type Zone } from './zones';
 
@@ -67,7 +68,7 @@ export function resilience({ servers, metas, streams }: ResilienceInput): Resili
   };
 }
 
-export interface MetaFailureGroup extends Pick<FailureGroup, 'voters' | 'spare'> {
+export interface MetaFailureGroup extends Voters, Pick<FailureGroup, 'spare'> {
   readonly domain: DomainName;
   readonly of: number;
 }
@@ -81,7 +82,7 @@ export function metaFailureGroups(
   return metas.flatMap((meta) => {
     const vote = metaVote(meta, byName);
     if (vote === null || vote.have < vote.need) return [];
-    return [{ domain: meta.domain, of: meta.quorum.of, voters: vote.voters, spare: vote.have - vote.need }];
+    return [{ ...vote, domain: meta.domain, of: meta.quorum.of, spare: spareVotes(vote) }];
   });
 }
 
@@ -89,7 +90,7 @@ function stoppingZones(zones: readonly Zone[], groups: readonly FailureGroup[], 
   return zones
     .map(({ name, servers }) => {
       const lost: ReadonlySet<ServerName> = new Set(servers);
-      const stops = (group: Pick<FailureGroup, 'voters' | 'spare'>) => losesQuorumWithout(group, lost);
+      const stops = (group: Voters) => stopsWithout(group, lost);
       const streams = groups.reduce((sum, group) => (stops(group) ? sum + group.streams.length : sum), 0);
       return { name, streams, metas: metas.filter(stops).length };
     })

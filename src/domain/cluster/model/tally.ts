@@ -4,6 +4,7 @@ import type { HealthMark, StreamModel } from './cluster-model';
 import { failureGroups, type FailureGroup } from './failure-groups';
 import { conditionMark } from './health';
 import { isUnreported } from './replica-size';
+import { criticalVoters } from './usable-votes';
 import { isReplicated } from './votes';
 
 /** Totals over a set of streams. */
@@ -125,14 +126,15 @@ function serverIn({ servers }: Sum, name: ServerName): Mutable<ServerTally> {
 function count(rows: StreamsByKey): StreamTally {
   const sum = emptyTally();
   for (const stream of rows.values()) {
-    countHealth(sum, stream);
-    if (isReplicated(stream)) countReplicated(sum, stream);
-    else countSingle(sum, stream);
+    sum.streams += 1;
+    if (stream.flux === undefined) countHealth(sum, stream);
+    if (!isReplicated(stream)) countSingle(sum, stream);
+    else if (stream.flux === undefined || stream.health === 'healthy') countReplicated(sum, stream);
     countReplicas(sum, stream);
     const bucket = bucketOf(stream.name);
     if (bucket !== null) sum.buckets[bucket.kind] += 1;
     sum.consumers += stream.consumers?.count ?? 0;
-    sum.unreadConsumers += unloadedConsumerCount(stream);
+    if (stream.flux === undefined) sum.unreadConsumers += unloadedConsumerCount(stream);
     if (stream.consumers?.isOmitted) sum.omittedConsumers += stream.consumers.count;
   }
   for (const group of failureGroups(rows)) countStops(sum, group);
@@ -140,7 +142,6 @@ function count(rows: StreamsByKey): StreamTally {
 }
 
 function countHealth(sum: Sum, stream: StreamModel): void {
-  sum.streams += 1;
   // A full stream counts through its finding, which may be intended.
   sum.marks.add(stream.intake === 'full' && stream.mark === 'warn' ? conditionMark[stream.health] : stream.mark);
   if (stream.health === 'unreachable') sum.unreachable.push(stream);
@@ -157,10 +158,9 @@ function countReplicated(sum: Sum, { spare }: StreamModel): void {
   else if (spare > 0) sum.surviveOne += 1;
 }
 
-/** With exactly a quorum, the failure of any voter stops the group. */
 function countStops(sum: Sum, group: FailureGroup): void {
-  if (group.spare > 0 || group.single) return;
-  for (const server of group.voters) serverIn(sum, server).stops += group.streams.length;
+  if (group.single) return;
+  for (const server of criticalVoters(group)) serverIn(sum, server).stops += group.streams.length;
 }
 
 function countSingle(sum: Sum, { source, replicas }: StreamModel): void {

@@ -76,7 +76,7 @@ describe('the voters of a stream', () => {
 describe('the voters of a consumer', () => {
   it("come from its own group, regardless of its stream's replicas", () => {
     const { group, replicas } = rowOf(three.withStream('A', ['n2']));
-    expect(consumerVote({ group, replicas })).toEqual({ voters: ['n2'], have: 1, need: 1 });
+    expect(consumerVote({ group, replicas }, new Map())).toEqual({ voters: ['n2'], have: 1, need: 1 });
   });
 });
 

@@ -1,17 +1,9 @@
 import type { ServerName } from '../../base/ids';
+import type { ReplicaAssessment } from './assessment';
 import type { ConsumerModel, MetaGroup, ReplicaModel, ServerModel, StreamModel } from './cluster-model';
 import { isInService } from './presence';
 import { isUnreported } from './replica-size';
-
-/**
- * The peers that currently keep a Raft group available; the basis of all failure calculations. R1 is a group of one.
- */
-export interface Voters {
-  /** Participating peers, sorted by name. */
-  readonly voters: readonly ServerName[];
-  readonly have: number;
-  readonly need: number;
-}
+import { cutsAmong, type Voters } from './usable-votes';
 
 type Servers = ReadonlyMap<ServerName, ServerModel>;
 
@@ -39,12 +31,14 @@ function voteOfStream(stream: StreamModel): Voters | null {
   const { have, need } = stream.group.quorum;
   // Servers respond without reporting a stream that they should have, so its state is undecided.
   if (have !== null && have < need && stream.health === 'unknown') return null;
-  return voteOf(stream, (replica) => !isUnreported(replica) || replica.contact.kind === 'fresh');
+  const vote = voteOf(stream, (replica) => !isUnreported(replica) || replica.contact.kind === 'fresh');
+  return vote && withFlaws(vote, (name) => stream.replicas.find(({ server }) => server === name));
 }
 
 /** Returns `null` if the voters are unknown. */
-export function consumerVote(consumer: Pick<ConsumerModel, 'group' | 'replicas'>): Voters | null {
-  return voteOf(consumer, () => true);
+export function consumerVote(consumer: Pick<ConsumerModel, 'group' | 'replicas'>, servers: Servers): Voters | null {
+  const vote = voteOf(consumer, () => true);
+  return vote && withFlaws(vote, (name) => servers.get(name));
 }
 
 /** Returns `null` if the voters are unknown. */
@@ -52,7 +46,14 @@ export function metaVote({ quorum, peers }: MetaGroup, servers: Servers): Voters
   const { have, need } = quorum;
   if (have === null) return null;
   const named = peers.flatMap(({ server }) => (server === null ? [] : [server]));
-  return { voters: named.filter((name) => votesInMeta(servers.get(name))).sort(), have, need };
+  const voters = named.filter((name) => votesInMeta(servers.get(name))).sort();
+  return withFlaws({ voters, have, need }, (name) => servers.get(name));
+}
+
+function withFlaws(vote: Voters, assessmentOf: (name: ServerName) => ReplicaAssessment | undefined): Voters {
+  const damaged = vote.voters.filter((name) => assessmentOf(name)?.isDamaged);
+  const cuts = cutsAmong(vote.voters, (name) => assessmentOf(name)?.cutOffFrom);
+  return damaged.length + cuts.length === 0 ? vote : { ...vote, flaws: { damaged, cuts } };
 }
 
 /** A peer that responds with JetStream disabled has no vote to lose. */

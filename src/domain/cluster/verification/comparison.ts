@@ -69,6 +69,12 @@ export function completeServers({ servers, faults }: Comparison): readonly Serve
   return servers.filter((server) => faults.every((fault) => fault.server !== server));
 }
 
+/** The servers whose replica is worse than a complete one. None if no replica is complete. */
+export function damagedServers(comparison: Comparison): readonly ServerName[] {
+  const complete = completeServers(comparison);
+  return complete.length === 0 ? [] : comparison.servers.filter((server) => !complete.includes(server));
+}
+
 /** The complete replica to rebuild from: the leader's if possible. `null`: the stream has none. */
 export function rebuildSource(comparison: Comparison, { replicas }: StreamModel): ServerName | null {
   const complete = replicas.filter(({ server }) => server !== null && completeServers(comparison).includes(server));

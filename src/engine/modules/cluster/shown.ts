@@ -9,7 +9,9 @@ export function shownBy(watches: readonly WatchedTopic[], model: ClusterModel): 
   const { streams } = model;
   const named = watches.flatMap(({ filter }) => (filter.stream && streams.get(filter.stream)) ?? []);
   const lists = new Set(
-    watches.filter(({ topic, filter }) => topic === 'consumers' && !filter.stream).map(({ account }) => account),
+    watches
+      .filter(({ topic, filter }) => (topic === 'consumers' && !filter.stream) || topic === 'stopDecision')
+      .map(({ account }) => account),
   );
   const listed =
     lists.size === 0 ? [] : [...streams.values()].filter(({ account }) => lists.has(undefined) || lists.has(account));

@@ -14,6 +14,7 @@ import {
 } from '../../../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
 import { canBeIntended, intentId, intentsCovering } from '../../../domain/cluster/diagnosis/intent';
+import { withOutageTimes } from '../../../domain/cluster/diagnosis/outage-times';
 import { isOver, mutedServersOf } from '../../../domain/cluster/diagnosis/planned-stop';
 import type { ReadinessInput } from '../../../domain/cluster/diagnosis/report/readiness';
 import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
@@ -21,6 +22,7 @@ import { createRules } from '../../../domain/cluster/diagnosis/rules';
 import { serverDownId } from '../../../domain/cluster/diagnosis/subjects';
 import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rules';
 import { extentOf, withTriage } from '../../../domain/cluster/diagnosis/triage';
+import { incidentsOf } from '../../../domain/cluster/incidents/log';
 import { lossFindingId, type Loss } from '../../../domain/cluster/losses/loss';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { levelOf } from '../../../domain/session/access/levels';
@@ -39,6 +41,7 @@ import type { StorageUser } from '../../storage/cluster-storage';
 import type { ClusterDocuments } from '../../storage/document-store';
 import { ActivityModule } from '../activity/module';
 import { ExpectedModule } from '../expected/module';
+import { IncidentRecordsModule } from '../incident-records/module';
 import { forgetBeforeRebuild } from './forget-before-rebuild';
 import { LossBook } from './loss-book';
 import { anonymousAttempts, readinessTopic } from './readiness-topic';
@@ -56,6 +59,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
   sources: RuleSources | null = null;
   readonly #expected: ExpectedModule['list'];
   readonly #deps: ModuleContext;
+  readonly #outages: IncidentRecordsModule;
   readonly #triage: TriageBook;
   readonly #losses: LossBook;
   readonly #rememberedServers: RememberedServers;
@@ -68,6 +72,7 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     const { modules, engine, storage, identity } = deps;
     const { activity } = modules.get(ActivityModule);
     storage.users.push(this);
+    this.#outages = modules.get(IncidentRecordsModule);
     this.#expected = modules.get(ExpectedModule).list;
     this.#losses = new LossBook({
       ...deps,
@@ -113,7 +118,8 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     this.#diagnosis.intend(this.#triage.intents);
     this.#diagnosis.observe(this.sources);
     const { findings, unlisted } = this.#diagnosis;
-    const incidents = advanceIncidents(this.incidents, findings, model);
+    const outages = incidentsOf(this.#outages.log);
+    const incidents = withOutageTimes(advanceIncidents(this.incidents, findings, model), this.incidents, outages);
     const decisions = this.#triage.current(incidents, model.now);
     for (const [cause, { planned }] of decisions)
       if (planned && isOver(planned, model.servers, incidents.values())) void this.#triage.decide(cause, null);
@@ -158,6 +164,11 @@ export class DiagnosisModule implements EngineModule, StorageUser {
 
   allSubjects(id: string): ReturnType<Diagnosis['allSubjects']> {
     return this.#diagnosis.allSubjects(id);
+  }
+
+  /** All of a finding's subjects, as far as they are still known. */
+  subjectsOf({ id, subjects }: Finding): Finding['subjects'] {
+    return this.allSubjects(id) ?? subjects;
   }
 
   #readinessInput(): ReadinessInput | null {

@@ -7,9 +7,12 @@ import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagno
 import type { ReadinessInput } from '../../../domain/cluster/diagnosis/report/readiness';
 import type { FailureAdvisory, RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rules';
+import { withOutageTimes } from '../../../domain/cluster/diagnosis/outage-times';
+import { incidentsOf } from '../../../domain/cluster/incidents/log';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { groupedOnce } from '../../../lib/grouped-once';
 import type { TenantContext, TopicReaders } from '../../session/module';
+import { IncidentRecords } from '../incident-records/module';
 import type { DiagnosisModule } from './module';
 import { readinessTopic } from './readiness-topic';
 
@@ -23,6 +26,7 @@ export class TenantDiagnosis {
   incidents: Incidents = new Map();
   problems: ProblemCount = countProblems([], 0);
   readonly #diagnosis: Diagnosis;
+  readonly #outages = new IncidentRecords();
   #input: ReadinessInput | null = null;
 
   constructor(
@@ -73,7 +77,9 @@ export class TenantDiagnosis {
       hasExpectedList: false,
       attempt: null,
     };
-    this.incidents = advanceIncidents(this.incidents, this.#diagnosis.findings, model);
+    const incidents = advanceIncidents(this.incidents, this.#diagnosis.findings, model);
+    this.#outages.update(model);
+    this.incidents = withOutageTimes(incidents, this.incidents, incidentsOf(this.#outages.log));
     this.problems = keepIdentity(this.problems, countProblems([...this.incidents.values()], this.#diagnosis.unlisted));
   }
 }

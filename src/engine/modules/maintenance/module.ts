@@ -5,26 +5,38 @@ import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { phaseOfRun, type RunTask } from '../../../domain/runs/run';
 import { ok } from '../../../lib/result';
 import { notAvailable, type OpHandlers } from '../../serving/op-server';
+import { atMostOne } from '../../session/engine-view';
 import { editorOf, type EngineModule, type ModuleContext, type TopicReaders } from '../../session/module';
 import { DiagnosisModule } from '../diagnosis/module';
 import { RunsModule } from '../runs/module';
 import { GrantBook } from './grant-book';
+import { StopDecisions } from './stop-decisions';
 
-/** Grants one stop at a time. A page also notes its steps here, so that anybody can continue or cancel them. */
+/** Decides whether a server is safe to stop, and grants one stop at a time. A page also notes its steps here, so that anybody can continue or cancel them. */
 export class MaintenanceModule implements EngineModule {
   readonly #grants: GrantBook;
+  readonly #decisions: StopDecisions;
 
   constructor(private readonly context: ModuleContext) {
     this.#grants = new GrantBook(context);
+    this.#decisions = new StopDecisions(context, this.#grants);
   }
 
-  readonly topics: TopicReaders = { stopGrant: () => this.#grants.rows };
+  readonly topics: TopicReaders = {
+    stopGrant: () => this.#grants.rows,
+    stopDecision: (model, { server }) => {
+      const asked = server && model.servers.get(server);
+      return atMostOne(asked ? this.#decisions.of(model, asked) : null);
+    },
+  };
 
   readonly operations: Partial<OpHandlers> = {
     takeStopGrant: async (request, { page }) => {
       const editor = editorOf(this.context, page);
       const process = this.context.model().servers.get(request.server)?.id;
       if (editor === null || process == null) return notAvailable;
+      // A script's gate has just done so. Without it, a page could call the stop safe until the next poll.
+      if (request.holder === pageHolder) await this.readAgain();
       return ok(await this.#grants.take({ ...request, process, person: editor.name, since: this.context.clock.now() }));
     },
     returnStopGrant: async ({ isCancelled, ...own }, { page }) => {
@@ -52,8 +64,24 @@ export class MaintenanceModule implements EngineModule {
     return this.#grants.rows?.values().next().value;
   }
 
+  get isGrantUnreadable(): boolean {
+    return this.#grants.grant === 'unreadable';
+  }
+
   update(model: ClusterModel): void {
     this.#grants.update(model);
+    this.#decisions.update(model);
+  }
+
+  /** Polls the servers, their streams and their routes now, for a decision that must not rest on the last poll. */
+  async readAgain(): Promise<void> {
+    const { collector, onChange } = this.context;
+    await Promise.all([collector.refresh(), collector.areLinksDenied || collector.pollLinks()]);
+    onChange();
+  }
+
+  stop(): void {
+    this.#grants.stop();
   }
 
   async cancel({ search }: Extract<RunTask, { kind: 'maintenance' }>): Promise<void> {

@@ -12,6 +12,6 @@ export class TopologyModule implements EngineModule {
   readonly topics: TopicReaders = { topology: (model) => atMostOne(this.#view.of(this.context.host.facts, model)) };
 
   poll(watches: readonly WatchedTopic[]): void {
-    this.context.collector.setTopology(watches.some(({ topic }) => topic === 'topology'));
+    this.context.collector.setTopology(watches.some(({ topic }) => topic === 'topology' || topic === 'stopDecision'));
   }
 }

@@ -32,6 +32,8 @@ const cancelled: VerificationAttempt = { kind: 'hindered', why: { kind: 'cancell
 
 /** Verifies that replicas hold the same messages. */
 export class VerificationModule implements EngineModule {
+  /** The streams that are being verified by moving their leader. */
+  readonly movingLeaders = new Set<StreamKey>();
   readonly #attempts = new Map<StreamKey, VerificationAttempt>();
   readonly #running = new Set<AbortController>();
 
@@ -68,7 +70,13 @@ export class VerificationModule implements EngineModule {
     onRead(0);
     const stepDown = movesLeaders ? stepDownsOf(this.context, options, stream) : null;
     const commands = await modules.get(ActionsModule).commands();
-    const result = await commands?.verifyStream({ stream, rate, signal, stepDown, onRead }, tenant);
+    if (movesLeaders && commands) {
+      this.movingLeaders.add(stream);
+      this.context.onChange();
+    }
+    const result = await commands
+      ?.verifyStream({ stream, rate, signal, stepDown, onRead }, tenant)
+      .finally(() => this.movingLeaders.delete(stream));
     if (result?.ok) {
       const created = model().streams.get(stream)?.created ?? null;
       await this.#comparisons.keep(stream, { ...result.value, created, at: clock.now() });

@@ -5,6 +5,7 @@ import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import { leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
 import { canBeIntended } from '../../../domain/cluster/diagnosis/intent';
 import { needsPerson } from '../../../domain/cluster/diagnosis/lasting';
+import { timesOf } from '../../../domain/cluster/diagnosis/outage-times';
 import { useIncidents } from '../../../state/cluster/use-incidents';
 import { useDocumentFlows, useFlows } from '../../../state/flows';
 import { useMay } from '../../../state/sign-in/use-person';
@@ -80,7 +81,7 @@ export function IncidentGuide({ incidentId, findingId, onClose }: IncidentGuideP
           {incident && !consequence && (
             <p className="text-text-2">
               {t(`incidents:severity.${incident.severity}`)} · <IncidentAge incident={incident} isLive={isLive} /> ·{' '}
-              {t('incidents:since', { time: formatMoment(incident.since) })}
+              {t('incidents:since', { time: formatMoment(timesOf(incident).begin) })}
             </p>
           )}
         </div>

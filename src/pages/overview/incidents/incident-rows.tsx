@@ -2,6 +2,7 @@ import { clsx } from 'clsx';
 import { Ban, ChevronRight } from 'lucide-react';
 import { compareSeverity } from '../../../domain/cluster/diagnosis/finding';
 import { isSetAside, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { timesOf } from '../../../domain/cluster/diagnosis/outage-times';
 import { describeFinding } from '../../../text/findings/finding-text';
 import { formatAge } from '../../../text/format';
 import { formatMoment } from '../../../text/locale';
@@ -103,7 +104,7 @@ function Row({ incident, isFirst, isCurrent, selected }: RowProps) {
       {!isAdvice && (
         <span
           className="type-small text-right text-text-2"
-          title={t('incidents:since', { time: formatMoment(incident.since) })}
+          title={t('incidents:since', { time: formatMoment(timesOf(incident).begin) })}
         >
           <IncidentAge incident={incident} isLive={isLive} />
         </span>
@@ -129,8 +130,8 @@ function testIdOf(incident: Incident): string {
 /** For how long an incident has lasted, if it is known to continue. */
 export function IncidentAge({ incident, isLive }: { readonly incident: Incident; readonly isLive: boolean }) {
   const { t } = useTranslation();
-  const { since, resolvedAt } = incident;
-  if (resolvedAt !== null) return t('incidents:lasted', { duration: formatAge(Math.max(0, resolvedAt - since)) });
-  if (isLive) return <Age at={since} />;
+  const { begin, end } = timesOf(incident);
+  if (end !== null) return t('incidents:lasted', { duration: formatAge(Math.max(0, end - begin)) });
+  if (isLive) return <Age at={begin} />;
   return <Message id="incidents:lastSeen" elements={{ age: <Age at={leadFinding(incident).lastSeen} /> }} />;
 }

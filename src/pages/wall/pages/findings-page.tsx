@@ -1,4 +1,5 @@
 import { isIntended, isProblem, leadFinding, type Incident } from '../../../domain/cluster/diagnosis/incident';
+import { timesOf } from '../../../domain/cluster/diagnosis/outage-times';
 import { useIncidents } from '../../../state/cluster/use-incidents';
 import { useTranslation, type Translate } from '../../../ui/translate';
 import { Age } from '../../../widgets/age';
@@ -34,7 +35,7 @@ export function FindingsPage({ cluster: { problems, summary } }: WallPageProps) 
             testId="wall-finding"
             tone={incidentTone(incident, true)}
             name={<WallHeadline finding={leadFinding(incident)} incident={incident} />}
-            value={standingOf(t, incident) ?? <Age at={incident.since} />}
+            value={standingOf(t, incident) ?? <Age at={timesOf(incident).begin} />}
           />
         ))}
       />

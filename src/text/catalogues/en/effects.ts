@@ -10,6 +10,20 @@ export default {
     change: 'Change',
   },
   untilInSync: 'Until the new replica is in sync.',
+  granted: {
+    page: '{{server}} holds the grant to stop, which its Maintenance page took at {{time}}.',
+    script: '{{server}} holds the grant to stop, which a script took at {{time}}.',
+  },
+  mayElect: {
+    damaged:
+      'Conclave cannot choose the successor, so {{server}} may win. Its replica is damaged: the messages that it lacks could not be read while it leads.',
+    stopping:
+      'Conclave cannot choose the successor, so {{server}} may win. It is about to stop, which would cause another election.',
+    cutOff:
+      'Conclave cannot choose a better successor, so {{server}} may win. It lacks a route to another server, whose clients could then not reach it.',
+    behind:
+      'Conclave cannot choose a better successor, so {{server}} may be asked first. It is behind, which makes the election take longer.',
+  },
   election: {
     metaStepDown:
       'During the election (usually well under a second), nothing can be created or changed. Existing streams and consumers keep working.',

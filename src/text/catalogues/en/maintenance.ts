@@ -31,7 +31,7 @@ export default {
     remove: '{{server}} leaves the cluster',
   },
   step: {
-    ready: 'Cluster is healthy',
+    ready: 'Other servers are ready',
     impact: 'Streams that stop',
     leaders: 'Leaders moved',
     copies: 'Replicas moved',
@@ -73,8 +73,15 @@ export default {
   impact: {
     title: 'Streams and consumers that stop with {{server}}',
     none: 'Every stream and durable consumer stays available.',
+    noMore: 'No further stream or consumer stops with {{server}}.',
+    fewIntact: 'too few intact replicas without {{server}}',
+    also: '{{names}} will be unavailable until {{server}} is back.',
     only: 'Only {{names}} will be unavailable until {{server}} is back.',
     meta: 'The meta group loses quorum without {{server}}, so no stream or consumer can be created or changed.',
+    damaged_one:
+      '{{streams}} has a damaged replica on another server. Without {{server}}, too few intact replicas are left, or the damaged one could become the leader. Rebuild that replica first.',
+    damaged_other:
+      '{{streams}} have damaged replicas on other servers. Without {{server}}, too few intact replicas are left, or a damaged one could become the leader. Rebuild those replicas first.',
     prepare:
       'Conclave moves the leaders off {{server}}, one at a time, and mutes the findings that its stop causes for up to {{period}}.',
     prepareRest:
@@ -106,6 +113,7 @@ export default {
       '{{server}} is in maintenance, which a script of {{person}} began at {{time}}. Only one server at a time may be.',
     cancel: 'Cancel that maintenance',
     cancelWarning: 'Cancel it only if you are sure that no one is about to stop {{server}}.',
+    cancelUnreadable: 'Cancel it only if you are sure that no one is about to stop a server.',
     notStored: 'The maintenance could not be recorded, so it has not begun. Try again.',
   },
   mute: {
@@ -157,14 +165,16 @@ export default {
     streams_one: 'This server has {{count}} leader that another peer could take over.',
     streams_other: 'This server has {{count}} leaders that other peers could take over.',
     noAccess: 'Leaders cannot be moved: no access to {{accounts}}.',
+    noSystemUser:
+      '{{server}} is the meta leader, and Conclave has no system user to make it step down. When it stops, nothing can be created or changed until its peers have elected another.',
     passOver: 'Continue anyway',
     retry: 'Retry: {{count}} left',
     progress: 'Leaders moved: {{done}} of {{of}}',
     meta: 'This server is the meta leader.',
     staying_one:
-      '{{count}} leader stays until the server stops, because its stream is unhealthy or its account is not accessible. In lame duck mode, the server hands it over automatically.',
+      '{{count}} leader stays until the server stops, because it is new, has no fit successor, or is in an account without access. In lame duck mode, the server hands it over automatically.',
     staying_other:
-      '{{count}} leaders stay until the server stops, because their streams are unhealthy or their accounts are not accessible. In lame duck mode, the server hands them over automatically.',
+      '{{count}} leaders stay until the server stops, because they are new, have no fit successor, or are in accounts without access. In lame duck mode, the server hands them over automatically.',
   },
   replicas: {
     remaining: 'Remaining',
@@ -211,7 +221,21 @@ export default {
   remove: {
     open: '{{server}} is still a peer of the meta group. Peers responding: {{have}} of {{of}}; quorum: {{need}}.',
   },
+  wayOn: {
+    server: 'Bring the other servers back first. If one will not return, replace it.',
+    routes: 'Restore the routes first: check the network, and the routes in the configuration of both servers.',
+    finding: 'Resolve that finding first. If you are sure that it does not matter for this stop, mute its incident.',
+    replicas: 'If this does not clear automatically, Incidents has the cause and its repair.',
+    run: 'Wait for the run to end, or cancel it under Runs.',
+  },
   hindrance: {
+    reading: 'Conclave is still reading the cluster.',
+    grantUnreadable: 'The stored grant cannot be read, so another server may be in maintenance.',
+    routesDenied: 'Conclave may not read the routes between the servers, so it has not checked them.',
+    routes_one: 'Two servers that keep running have no route to each other: {{routes}}.',
+    routes_other: '{{count}} routes are missing between the servers that keep running: {{routes}}.',
+    finding: 'An open finding bears on this stop: {{title}}.',
+    run: 'A run is changing streams: {{done}} of {{of}}.',
     consumers_one:
       '{{count}} consumer has no leader, or has a replica that is behind or has not reported: {{consumers}}.',
     consumers_other:

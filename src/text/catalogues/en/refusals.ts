@@ -11,7 +11,11 @@ export default {
   noAccess: 'Conclave cannot reach the JetStream API of this account.',
   notReported: 'No responding server reports this stream or consumer.',
   oneCopy: 'There is only one replica.',
-  preferredUnfit: 'The selected server is not responding or not in sync.',
+  preferredUnfit: 'The selected server is not responding, is not in sync, or lacks a route to another server.',
+  successorDamaged:
+    'A damaged replica would or could become the leader, and the messages that it lacks could then not be read. Rebuild it first, and verify the replicas again.',
+  granted:
+    'A server is in maintenance and may stop at any moment. This action could make more stop with it. Wait until the maintenance has ended, or cancel it.',
   nobodyThere: 'No peer in the selected cluster or with the selected tag is responding and able to take over.',
   noSpareVote: 'Only just enough peers for a quorum are responding, so an election could fail.',
   changing: 'A replica change is in progress.',

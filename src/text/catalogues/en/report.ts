@@ -32,7 +32,7 @@ export default {
     signIns: 'Sign-ins succeed',
     servers: 'All known servers respond and run',
     health: 'Servers pass their own health checks',
-    redundancy: 'JetStream runs on at least three servers',
+    redundancy: 'JetStream runs on at least three servers, and can spare any one',
     versions: 'No server version is known to lose data',
     uniformity: 'Servers have the same version and settings',
     names: 'Names of servers, clusters and domains are unique and have no spaces',
@@ -100,6 +100,12 @@ export default {
       risk: 'Passwords and messages can be read on the network, unless a proxy or a service mesh encrypts them.',
       steps:
         'Give the clients the CA certificate, and add a tls block to each of these listeners.\nOn the client port, allow_non_tls admits clients that have not switched yet. Remove it afterwards.\nPlan the change of routes and gateways: servers with and without TLS cannot connect to each other.',
+    },
+    criticalServer: {
+      title: 'A missing route or a damaged replica leaves no server to spare',
+      evidence: 'Without one of these servers, a group has no quorum of intact peers that reach each other.',
+      risk: 'A restart or a crash of that server stops the group, or leaves it too few intact replicas.',
+      steps: 'Restore the route or rebuild the replica before you stop a server. Incidents has the guide.',
     },
     fewServers: {
       title: 'JetStream does not survive the loss of one server',

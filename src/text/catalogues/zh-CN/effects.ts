@@ -9,6 +9,18 @@ export default {
     change: '变更',
   },
   untilInSync: '直到新副本完成同步。',
+  granted: {
+    page: '{{server}} 持有停止许可，由其维护页面于 {{time}} 取得。',
+    script: '{{server}} 持有停止许可，由脚本于 {{time}} 取得。',
+  },
+  mayElect: {
+    damaged:
+      'Conclave 无法指定接任者，因此 {{server}} 可能当选。它的副本已损坏：在它担任领导者期间，它缺少的消息将无法读取。',
+    stopping: 'Conclave 无法指定接任者，因此 {{server}} 可能当选。它即将停止，这会引发另一次选举。',
+    cutOff:
+      'Conclave 无法指定更合适的接任者，因此 {{server}} 可能当选。它缺少到另一台服务器的路由，那台服务器的客户端将无法访问它。',
+    behind: 'Conclave 无法指定更合适的接任者，因此可能先轮到 {{server}}。它的进度落后，选举会花更长时间。',
+  },
   election: {
     metaStepDown: '选举期间（通常远少于 1 秒）无法创建或更改任何资源。现有的流和消费者照常工作。',
     streamStepDown: '选举期间（通常 0.1 秒）发布者收不到确认。',

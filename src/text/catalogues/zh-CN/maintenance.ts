@@ -30,7 +30,7 @@ export default {
     remove: '{{server}} 退出集群',
   },
   step: {
-    ready: '集群健康',
+    ready: '其他服务器已就绪',
     impact: '将停止的流',
     leaders: '迁出领导者',
     copies: '迁出副本',
@@ -68,8 +68,13 @@ export default {
   impact: {
     title: '随 {{server}} 停止的流和消费者',
     none: '所有流和持久消费者都将保持可用。',
+    noMore: '没有其他流或消费者随 {{server}} 停止。',
+    fewIntact: '没有 {{server}} 时完好的副本不足',
+    also: '在 {{server}} 恢复之前，{{names}} 不可用。',
     only: '在 {{server}} 恢复之前，只有 {{names}} 不可用。',
     meta: '没有 {{server}}，元数据组将失去法定人数，无法创建或更改流和消费者。',
+    damaged_other:
+      '{{streams}} 在其他服务器上有损坏的副本。没有 {{server}}，完好的副本将不足，或损坏的副本可能成为领导者。请先重建这些副本。',
     prepare: 'Conclave 会逐个迁出 {{server}} 上的领导者，并静默其停止所引起的问题，最长 {{period}}。',
     prepareRest: 'Conclave 会迁出 {{server}} 上的其他领导者，并静默其停止所引起的问题，最长 {{period}}。',
     start_zero: '继续',
@@ -95,6 +100,7 @@ export default {
     ofScript: '{{server}} 正在维护，由 {{person}} 的脚本于 {{time}} 开始。同一时间只能维护一台服务器。',
     cancel: '取消该维护',
     cancelWarning: '仅在确定无人即将停止 {{server}} 时才取消。',
+    cancelUnreadable: '仅在确定无人即将停止任何服务器时才取消。',
     notStored: '无法记录此次维护，因此尚未开始。请重试。',
   },
   mute: {
@@ -142,12 +148,14 @@ export default {
   leaders: {
     streams_other: '此服务器上有 {{count}} 个领导者可由其他对等节点接管。',
     noAccess: '无法迁移领导者：无法访问 {{accounts}}。',
+    noSystemUser:
+      '{{server}} 是元数据组领导者，而 Conclave 没有系统用户，无法让它让位。它停止后，在对等节点选出新的领导者之前，无法创建或更改任何资源。',
     passOver: '仍然继续',
     retry: '重试：剩余 {{count}} 个',
     progress: '已迁移领导者：{{done}}/{{of}}',
     meta: '此服务器是元数据组领导者。',
     staying_other:
-      '{{count}} 个领导者会保留到服务器停止，因为其流不健康或账户无法访问。在跛脚鸭模式下，服务器会自动移交它们。',
+      '{{count}} 个领导者会保留到服务器停止，因为它们是新建的、没有合适的接任者，或所在账户无法访问。在跛脚鸭模式下，服务器会自动移交它们。',
   },
   replicas: {
     remaining: '剩余',
@@ -191,7 +199,20 @@ export default {
   remove: {
     open: '{{server}} 仍是元数据组的对等节点。有响应的对等节点：{{have}}/{{of}}；法定人数：{{need}}。',
   },
+  wayOn: {
+    server: '请先恢复其他服务器。如果某台服务器不会再恢复，请替换它。',
+    routes: '请先恢复路由：检查网络以及两台服务器配置中的路由。',
+    finding: '请先解决该问题。如果确定它与此次停止无关，可以静默其故障。',
+    replicas: '如果没有自行恢复，请在“故障”页面查看原因和修复方法。',
+    run: '请等待该任务结束，或在任务列表中取消它。',
+  },
   hindrance: {
+    reading: 'Conclave 仍在读取集群。',
+    grantUnreadable: '无法读取已保存的停止许可，因此可能有另一台服务器正在维护。',
+    routesDenied: 'Conclave 无权读取服务器之间的路由，因此未检查路由。',
+    routes_other: '继续运行的服务器之间缺少 {{count}} 条路由：{{routes}}。',
+    finding: '有未解决的问题影响此次停止：{{title}}。',
+    run: '有任务正在更改流：{{done}}/{{of}}。',
     consumers_other: '{{count}} 个消费者没有领导者，或有副本尚未确认同步：{{consumers}}。',
     noMetaLeader: '元数据组没有领导者。',
     noSpareVote: '元数据组已无容错能力。有响应的对等节点：{{have}}/{{of}}；法定人数：{{need}}。',

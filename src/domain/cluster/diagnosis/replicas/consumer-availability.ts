@@ -1,6 +1,7 @@
 import type { ServerName } from '../../../base/ids';
 import type { DurationMs } from '../../../base/time';
 import type { ClusterModel, ConsumerModel, StreamModel } from '../../model/cluster-model';
+import { isLasting } from '../../model/consumer-plan';
 import { consumersWhere } from '../../model/stream-consumers';
 import type { FindingRule } from '../finding-rule';
 import { countingReports, restartedServers } from '../restart-grace';
@@ -17,10 +18,10 @@ interface Member {
 /** Longer than an election, or than creating a consumer takes. */
 const settlingTime: DurationMs = 30_000;
 
-/** Clients replace an ephemeral consumer by themselves. */
+/** Clients replace a short-lived consumer by themselves. */
 const troubled = consumersWhere(
   ({ group, replicas, config }) =>
-    (group.leadership.kind !== 'led' || replicas.some(isDetached)) && config?.durable !== false,
+    (group.leadership.kind !== 'led' || replicas.some(isDetached)) && isLasting({ config }),
 );
 
 /**

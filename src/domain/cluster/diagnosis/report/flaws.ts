@@ -1,13 +1,16 @@
 import { compareNames } from '../../../../lib/compare-names';
 import type { ServerName } from '../../../base/ids';
 import type { ListenerFacts, VarzReply } from '../../../replies/servers';
+import { failureGroups } from '../../model/failure-groups';
+import { metaFailureGroups } from '../../model/resilience';
+import { criticalVoters } from '../../model/usable-votes';
 import type { Severity } from '../finding';
 import type { RuleSources } from '../rule-input';
 import type { ReadinessItemId } from './items';
 
 /** What is wrong with a set-up, but is no incident, and so appears only in the report. */
 export interface SetupFlaw {
-  readonly code: 'anonymousListener' | 'anonymousAccepted' | 'noTls' | 'fewServers' | 'spaceInName';
+  readonly code: 'anonymousListener' | 'anonymousAccepted' | 'noTls' | 'fewServers' | 'criticalServer' | 'spaceInName';
   readonly severity: Severity;
   readonly servers: readonly ServerName[];
   readonly listeners?: readonly string[];
@@ -48,7 +51,11 @@ export function flawsOf(
       ...model.summary.alone,
       ...small.flatMap(({ peers }) => peers.flatMap(({ server }) => server ?? [])),
     ];
-    return servers.length === 0 ? [] : [{ code: 'fewServers', severity: 'P3', servers }];
+    const critical = criticalThroughFlaws(model);
+    return [
+      ...(servers.length === 0 ? [] : [{ code: 'fewServers', severity: 'P3', servers } as const]),
+      ...(critical.length === 0 ? [] : [{ code: 'criticalServer', severity: 'P2', servers: critical } as const]),
+    ];
   }
   if (id !== 'names') return [];
   const spaced = [...model.servers.values(), ...(links()?.value.servers ?? [])].filter((one) =>
@@ -57,6 +64,12 @@ export function flawsOf(
   return spaced.length === 0
     ? []
     : [{ code: 'spaceInName', severity: 'P3', servers: [...new Set(spaced.map(({ name }) => name))] }];
+}
+
+/** The servers that a group cannot spare, because a route is missing or a replica is damaged. */
+function criticalThroughFlaws({ metas, servers, streams }: RuleSources['model']): readonly ServerName[] {
+  const groups = [...metaFailureGroups([...metas.values()], [...servers.values()]), ...failureGroups(streams)];
+  return [...new Set(groups.filter(({ flaws }) => flaws !== undefined).flatMap(criticalVoters))].sort(compareNames);
 }
 
 function listenerFlaw(

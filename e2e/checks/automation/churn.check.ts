@@ -1,0 +1,64 @@
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect, test } from '@playwright/test';
+import { connectAs } from '../../../scripts/demo/client.mjs';
+import { runConclave } from '../../../scripts/service/process.mjs';
+import { createStream } from '../../../src/testing/account-api';
+import { churnStreams } from '../../support/churn';
+import { afterServices, stopServices } from '../../support/service';
+import { startWorld } from '../../support/world';
+import { serveForScripts } from './scripted-service';
+
+const minutes = Number(process.env['CONCLAVE_CHURN_MINUTES'] ?? 10);
+
+test.describe.configure({ mode: 'parallel' });
+test.afterEach(() => stopServices());
+
+for (const line of ['2.15', '2.10'] as const)
+  test(`a cluster stays healthy while a stream is created and deleted every 8 s, on ${line}`, async () => {
+    const world = await startWorld({ line, fill: false, names: ['n1', 'n2', 'n3'] });
+    afterServices(() => world.dispose());
+    const { cluster } = world;
+    await createStream(cluster, { name: 'STAYS', num_replicas: 3, max_bytes: 1e6 });
+    // Without a user of the account, the service gets no advisory of a deletion.
+    const { service, env, conclave } = await serveForScripts(cluster);
+    await expect.poll(async () => (await conclave('check')).code, { timeout: 60_000 }).toBe(0);
+    const app = await connectAs(cluster, 'app');
+    afterServices(() => app.close());
+    const stopChurn = churnStreams(app);
+    const until = Date.now() + minutes * 60_000;
+
+    /** Returns how often it has looked, and what it saw that was not good. */
+    async function watch(pauseMs: number, look: () => Promise<string | null>) {
+      const seen: (string | null)[] = [];
+      while (Date.now() < until) {
+        seen.push(await look());
+        await sleep(pauseMs);
+      }
+      return { looks: seen.length, bad: seen.filter((one) => one !== null) };
+    }
+    const headers = { authorization: `Bearer ${env.CONCLAVE_TOKEN}` };
+    const { user, password } = cluster.logins.admin;
+    const alone = ['check', '--server', `127.0.0.1:${cluster.server('n1').clientPort}`];
+    const [command, verdicts, singleLooks] = await Promise.all([
+      watch(3000, () => conclave('check').then(({ code, output }) => (code === 0 ? null : output))),
+      // The command reads this verdict, which is cheap enough to be read between its runs.
+      watch(100, async () => {
+        const body = (await (await fetch(`${service.url}/api/v1/verdict`, { headers })).json()) as { status: string };
+        return body.status === 'good' ? null : JSON.stringify(body);
+      }),
+      watch(3000, async () => {
+        const { code, stdout } = await runConclave(alone, { env: { NATS_USER: user, NATS_PASSWORD: password } });
+        return code === 0 ? null : stdout;
+      }),
+    ]);
+    const cycles = await stopChurn();
+    console.log(
+      `${line}: ${cycles} streams; ${command.looks} checks, ${verdicts.looks} verdicts, ${singleLooks.looks} single looks`,
+    );
+    expect(cycles).toBeGreaterThan(minutes * 7);
+    expect({ command: command.bad, verdicts: verdicts.bad.slice(0, 10), singleLooks: singleLooks.bad }).toEqual({
+      command: [],
+      verdicts: [],
+      singleLooks: [],
+    });
+  });

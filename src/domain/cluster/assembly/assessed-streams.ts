@@ -1,0 +1,43 @@
+import { keepIdentity } from '../../base/equality';
+import type { Assessment } from '../model/assessment';
+import type { ReplicaModel, StreamModel } from '../model/cluster-model';
+import { spareVotes } from '../model/usable-votes';
+import { streamVote } from '../model/votes';
+
+/** The last result for each row, so that an assessed row keeps its identity for as long as the plain one does. */
+const assessed = new WeakMap<StreamModel, StreamModel>();
+
+/** Marks the replicas that are damaged or cut off. Returns the same map if there are none. */
+export function assessStreams<Key>(
+  rows: ReadonlyMap<Key, StreamModel>,
+  assessment: Assessment,
+): ReadonlyMap<Key, StreamModel> {
+  const hasCuts = [...assessment.servers.values()].some(({ cutOffFrom }) => cutOffFrom !== undefined);
+  if (!hasCuts && assessment.damage.size === 0) return rows;
+  let copy: Map<Key, StreamModel> | null = null;
+  for (const [key, stream] of rows) {
+    const row = hasCuts || assessment.damage.has(stream.key) ? assessStream(stream, assessment) : stream;
+    if (row !== stream) (copy ??= new Map(rows)).set(key, row);
+  }
+  return copy ?? rows;
+}
+
+function assessStream(stream: StreamModel, assessment: Assessment): StreamModel {
+  const replicas = stream.replicas.map((replica) => assessReplica(replica, stream, assessment));
+  if (replicas.every((replica, at) => replica === stream.replicas[at])) return stream;
+  const marked = { ...stream, replicas };
+  const vote = streamVote(marked);
+  const spare = stream.spare && vote && Math.max(0, spareVotes(vote));
+  const row = keepIdentity(assessed.get(stream), { ...marked, spare });
+  assessed.set(stream, row);
+  return row;
+}
+
+function assessReplica(replica: ReplicaModel, stream: StreamModel, { servers, damage }: Assessment): ReplicaModel {
+  if (replica.server === null) return replica;
+  const unreached = servers.get(replica.server)?.cutOffFrom ?? [];
+  const cutOffFrom = unreached.filter((name) => stream.replicas.some(({ server }) => server === name));
+  const isDamaged = damage.get(stream.key)?.includes(replica.server) === true;
+  if (!isDamaged && cutOffFrom.length === 0) return replica;
+  return { ...replica, ...(isDamaged && { isDamaged }), ...(cutOffFrom.length > 0 && { cutOffFrom }) };
+}

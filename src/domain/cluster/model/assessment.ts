@@ -1,0 +1,36 @@
+import type { ServerName, StreamKey } from '../../base/ids';
+import type { LocalMs } from '../../base/time';
+
+/**
+ * What Conclave knows beyond the servers' reports on their Raft groups. It becomes part of the model's rows, so that every
+ * count of a quorum and every choice of a leader takes it into account.
+ */
+export interface Assessment {
+  readonly servers: ReadonlyMap<ServerName, ServerAssessment>;
+  /** For each stream, the servers whose replica lacks messages that another replica has. */
+  readonly damage: ReadonlyMap<StreamKey, readonly ServerName[]>;
+}
+
+export interface ServerAssessment {
+  /** The running servers to which it has no working route. */
+  readonly cutOffFrom?: readonly ServerName[];
+  /** An open finding makes it the last choice for a leader. */
+  readonly isPoorLeader?: true;
+  /** Set while it holds the grant to stop, and so may stop at any moment. */
+  readonly granted?: { readonly to: 'page' | 'script'; readonly since: LocalMs };
+}
+
+export interface ReplicaAssessment {
+  /** The stream's other peers to which its server has no working route. */
+  readonly cutOffFrom?: readonly ServerName[];
+  /** It lacks messages that another replica has, and will not fetch them. */
+  readonly isDamaged?: true;
+}
+
+export const noAssessment: Assessment = { servers: new Map(), damage: new Map() };
+
+/** Tenants do not see the findings of servers, which may come from their neighbours' load. */
+export function assessmentForTenants({ servers, damage }: Assessment): Assessment {
+  const shown = [...servers].map(([name, { isPoorLeader: _, ...rest }]) => [name, rest] as const);
+  return { servers: new Map(shown), damage };
+}

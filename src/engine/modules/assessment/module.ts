@@ -1,0 +1,41 @@
+import { isBinding, pageHolder } from '../../../domain/actions/maintenance/stop-grant';
+import { assess } from '../../../domain/cluster/diagnosis/assess';
+import { noAssessment, type Assessment } from '../../../domain/cluster/model/assessment';
+import type { EngineModule, ModuleContext } from '../../session/module';
+import { ComparisonsModule } from '../comparisons/module';
+import { DiagnosisModule } from '../diagnosis/module';
+import { MaintenanceModule } from '../maintenance/module';
+import { VerificationModule } from '../verification/module';
+
+/** Gives each model what the other modules know about routes, damaged replicas and the grant to stop a server. */
+export class AssessmentModule implements EngineModule {
+  constructor(private readonly context: ModuleContext) {
+    context.host.assessWith(() => this.#assess());
+  }
+
+  stop(): void {
+    this.context.host.assessWith(() => noAssessment);
+  }
+
+  #assess(): Assessment {
+    const { modules } = this.context;
+    const model = this.context.model();
+    const diagnosis = modules.get(DiagnosisModule);
+    const assessment = assess({
+      model,
+      topology: diagnosis.sources?.links()?.value ?? null,
+      comparisons: modules.get(ComparisonsModule).all,
+      incidents: [...diagnosis.incidents.values()],
+      subjectsOf: (finding) => diagnosis.subjectsOf(finding),
+    });
+    const servers = new Map(assessment.servers);
+    const { grant } = modules.get(MaintenanceModule);
+    if (grant !== undefined && isBinding(grant, model)) {
+      const granted = { to: grant.holder === pageHolder ? 'page' : 'script', since: grant.since } as const;
+      servers.set(grant.server, { ...servers.get(grant.server), granted });
+    }
+    // Such a verification must make each replica the leader, to find out whether it is still damaged.
+    const { movingLeaders } = modules.get(VerificationModule);
+    return { servers, damage: new Map([...assessment.damage].filter(([stream]) => !movingLeaders.has(stream))) };
+  }
+}

@@ -1,0 +1,55 @@
+import type { ReactNode } from 'react';
+import type { RunControl } from '../domain/runs/run';
+import { Button } from '../ui/button';
+import { Dialog } from '../ui/dialog';
+import { useTranslation } from '../ui/translate';
+import { GuardedButton, type GuardedButtonProps } from './guard/guarded-button';
+
+export interface RunDialogProps {
+  readonly title: string;
+  /** `plan`: nothing has been started. */
+  readonly stage: 'plan' | 'running' | 'ended';
+  /** The button that starts the plan; `null` while there is none to start. */
+  readonly start: GuardedButtonProps | null;
+  /** Makes a new plan from what is left. `isNext`: that is how the run goes on. */
+  readonly again: { readonly label: string; readonly isNext: boolean; readonly plan: () => void } | null;
+  /** What can be asked of the run now. */
+  readonly controls: readonly RunControl[];
+  readonly onControl: (control: RunControl) => void;
+  readonly onClose: () => void;
+  readonly children: ReactNode;
+}
+
+/** Shows a plan of many steps, starts it and follows its run: for leaders, for spreading replicas and for bulk actions. */
+export function RunDialog({ title, stage, start, again, controls, onControl, onClose, children }: RunDialogProps) {
+  const { t } = useTranslation();
+  const labelOf = (control: RunControl) =>
+    control === 'cancel' && stage === 'running' ? t('leaders:stop') : t(`runs:control.${control}`);
+  return (
+    <Dialog
+      place="drawer"
+      title={title}
+      closeLabel={t('actions:close')}
+      holdsText={stage === 'running'}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onClick={onClose}>{t(stage === 'plan' ? 'actions:cancel' : 'actions:close')}</Button>
+          {controls.map((control) => (
+            <Button key={control} onClick={() => onControl(control)}>
+              {labelOf(control)}
+            </Button>
+          ))}
+          {again && stage !== 'running' && (
+            <Button {...(again.isNext && { look: 'primary' })} onClick={again.plan}>
+              {again.label}
+            </Button>
+          )}
+          {start && stage === 'plan' && <GuardedButton look="primary" {...start} />}
+        </>
+      }
+    >
+      {children}
+    </Dialog>
+  );
+}
