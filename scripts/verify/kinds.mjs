@@ -60,6 +60,6 @@ export const browserTests = (mode, filter) => ({
   args: [filter],
   isOwnTest: (file) => file.endsWith('.e2e.ts') && mentions(file, /^--grep=(.+)/.exec(filter)?.[1] ?? ''),
   needs: ['newest server', 'browser'],
-  load: 'busy',
+  load: 'suite',
   env: { CONCLAVE_MODE: mode },
 });

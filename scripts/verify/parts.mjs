@@ -127,6 +127,7 @@ export const parts = {
   quiet: {
     what: 'Half an hour of traffic, hard but healthy workloads and a rolling restart: no false finding, mark or lag',
     ...checks('quiet.check'),
+    load: 'busy',
   },
   repairs: {
     what: 'Each repair guide, from broken to healthy, with the messages counted',
@@ -165,7 +166,7 @@ export const parts = {
   },
   stops: {
     what: 'Random faults on 2.15 and 2.10: after each "safe to stop" the server is stopped, and all else keeps working',
-    ...checks('checks/stops/', '--workers=4'),
+    ...checks('checks/stops/', '--workers=5'),
     needs: ['newest server and 2.10', 'browser'],
     load: 'busy',
   },

@@ -2,12 +2,13 @@
 /**
  * Which parts of `verify` run at the same time. Most parts wait for elections, polls and time limits, so several fit on a
  * core. There are places for such parts, and other places for those that keep a core busy. Whenever a place is free, the
- * first part of its kind in the queue starts. A part that measures time has the machine to itself.
+ * first part of its kind in the queue starts. A suite of browser tests is a busy part with a worker for each core, so only
+ * one runs at a time. A part that measures time has the machine to itself.
  */
 
-/** @typedef {'waiting' | 'busy' | 'alone'} Load */
+/** @typedef {'waiting' | 'busy' | 'suite' | 'alone'} Load */
 /** @typedef {{ load: Load, seconds: number }} Job `seconds`: how long it took last time */
-/** @typedef {Readonly<Record<Exclude<Load, 'alone'>, number>>} Places */
+/** @typedef {Readonly<Record<'waiting' | 'busy', number>>} Places */
 
 /**
  * With more parts at once, servers that are short of CPU hold elections that no test has asked for.
@@ -82,6 +83,13 @@ export function expectedSeconds(jobs, places) {
 function takeNext(queue, running, places) {
   const count = (/** @type {Load} */ kind) => running.filter(({ load }) => load === kind).length;
   if (count('alone') > 0) return undefined;
-  const at = queue.findIndex(({ load }) => (load === 'alone' ? running.length === 0 : count(load) < places[load]));
+  const hasBusyPlace = count('busy') + count('suite') < places.busy;
+  const mayStart = {
+    waiting: count('waiting') < places.waiting,
+    busy: hasBusyPlace,
+    suite: hasBusyPlace && count('suite') === 0,
+    alone: running.length === 0,
+  };
+  const at = queue.findIndex(({ load }) => mayStart[load]);
   return at < 0 ? undefined : queue.splice(at, 1)[0];
 }

@@ -33,7 +33,7 @@ export function commandAsker({ conclave }: Awaited<ReturnType<typeof serveForScr
 
 /** An operator who accepts the same streams as the script, and presses every other button that leads on. */
 export function pageAsker(page: Page, command: Asker): Asker {
-  const next = verdict(page).getByRole('button', { name: /^(Accept|Prepare|Continue$|Retry|Move \d)/ });
+  const next = verdict(page).getByRole('button', { name: /^(Accept|Prepare|Continue|Retry|Move \d)/ });
   const look = () =>
     verdict(page).evaluate((section) => ({
       state: section.getAttribute('data-state'),

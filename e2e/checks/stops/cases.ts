@@ -80,6 +80,12 @@ export function dealCases(seed: number, size: number, count: number): readonly S
   });
 }
 
+/** Without access to the account, Conclave can neither verify replicas nor move their leaders. Missing routes take those turns. */
+export function withoutAccess(one: StopCase): StopCase {
+  const needsAccess = one.fault.kind === 'damaged' || one.fault.kind === 'run';
+  return { ...one, acceptsElections: true, fault: needsAccess ? { kind: 'cut', ends: ['n2', 'n3'] } : one.fault };
+}
+
 /** The streams that the fault alone has stopped, or has put out of some clients' reach. */
 export function harmedByFault({ streams, fault }: StopCase): readonly string[] {
   return Object.keys(streams).filter((name) => {

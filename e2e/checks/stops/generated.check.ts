@@ -13,7 +13,7 @@ import { waitForOverview } from '../../support/console';
 import { afterServices, clientUrl, stopServices } from '../../support/service';
 import { serveForScripts } from '../automation/scripted-service';
 import { commandAsker, pageAsker, type Answer } from './askers';
-import { dealCases, describeCase, home, rightAnswer, type StopCase } from './cases';
+import { dealCases, describeCase, home, rightAnswer, withoutAccess, type StopCase } from './cases';
 import { stopLab } from './lab';
 
 const count = Number(process.env['CONCLAVE_STOP_COUNT'] ?? 8);
@@ -27,26 +27,31 @@ const secondsForNo = 15;
 test.describe.configure({ mode: 'parallel' });
 test.afterEach(() => stopServices());
 
-for (const [index, [line, size]] of (
-  [
-    ['2.15', 3],
-    ['2.15', 5],
-    ['2.10', 3],
-    ['2.10', 5],
-  ] as const
-).entries())
-  test(`a yes is safe, and a safe stop gets its yes: ${size} servers on ${line}`, async ({ page }) => {
+const clusters = [
+  { line: '2.15', size: 3, hasAccess: true },
+  { line: '2.15', size: 5, hasAccess: true },
+  { line: '2.10', size: 3, hasAccess: true },
+  { line: '2.10', size: 5, hasAccess: true },
+  { line: '2.15', size: 3, hasAccess: false },
+] as const;
+
+for (const [index, { line, size, hasAccess }] of clusters.entries()) {
+  const name = `${size} servers on ${line}${hasAccess ? '' : ' without access to the account'}`;
+  test(`a yes is safe, and a safe stop gets its yes: ${name}`, async ({ page }) => {
     test.setTimeout((count + 1) * 240_000);
     const seed = Number(process.env['CONCLAVE_STOP_SEED'] ?? randomInt(2 ** 30));
-    const title = `${line} × ${size}, CONCLAVE_STOP_SEED=${seed}`;
-    const cases = dealCases(seed + index, size, count).filter(({ number }) => only?.includes(number) ?? true);
-    const play = await player(page, await stopLab(line, cases[0]!.servers));
+    const title = `${name}, CONCLAVE_STOP_SEED=${seed}`;
+    const cases = dealCases(seed + index, size, count)
+      .map((one) => (hasAccess ? one : withoutAccess(one)))
+      .filter(({ number }) => only?.includes(number) ?? true);
+    const play = await player(page, await stopLab(line, cases[0]!.servers, hasAccess));
     for (const one of cases) {
       const { result, breaches } = await play(one);
       console.log([`${title}, ${describeCase(one)} → ${result}`, ...breaches].join('\n  WRONG: '));
       expect.soft(breaches, `${title}, ${describeCase(one)}`).toEqual([]);
     }
   });
+}
 
 async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
   const { cluster } = lab;
@@ -54,7 +59,7 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
   const config = { thresholds: { restarts: 1000 } };
   const served = await serveForScripts(cluster, {
     urls: [clientUrl(cluster.server(home))],
-    accounts: [cluster.logins.app],
+    accounts: lab.hasAccess ? [cluster.logins.app] : [],
     config,
   });
   const engineUrl = page.waitForEvent('websocket').then((socket) => socket.url().replace(/^ws/, 'http'));
@@ -109,7 +114,9 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
       const last = answers.at(-1);
       if (last?.isYes) await askers.page.cancel(one);
       const begun = Date.now();
-      const answer = await asker.ask(one, isSafe || last?.isYes ? secondsForYes : secondsForNo);
+      // Beside a missing route, the leaders need longer to settle on the server that joins the others.
+      const mayComeLate = !lab.hasAccess && one.fault.kind === 'cut' && one.target === home && asker === askers.command;
+      const answer = await asker.ask(one, isSafe || last?.isYes || mayComeLate ? secondsForYes : secondsForNo);
       answers.push({ ...answer, seconds: Math.round((Date.now() - begun) / 1000) });
       if (last !== undefined && (last.isYes || !answer.isYes)) break;
     }

@@ -1,6 +1,8 @@
 /** A cluster on which cases are set up, judged and cleared away. */
+import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Accounts, Login } from '../../../scripts/cluster/accounts.mjs';
 import { startCluster } from '../../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
@@ -21,14 +23,32 @@ function tagsOf(names: readonly string[]) {
   return Object.fromEntries(names.map((name) => [name, subsets.filter((one) => one.includes(name)).map(tagOf)]));
 }
 
-export async function stopLab(line: Line, names: readonly string[]) {
+/** The system account imports nothing. */
+function separateAccounts() {
+  const [admin, app] = ['admin', 'app'].map((user) => ({ user, password: randomUUID() })) as [Login, Login];
+  const users = ({ user, password }: Login) => `users: [{ user: ${user}, password: "${password}" }]`;
+  const text = `accounts { SYS { ${users(admin)} }, APP { jetstream: enabled, ${users(app)} } }\nsystem_account: SYS\n`;
+  return { text, logins: { admin, app } } as Accounts;
+}
+
+export async function stopLab(line: Line, names: readonly string[], hasAccess: boolean) {
   const { path: binary } = await ensureNatsServer({ line });
-  const cluster = await startCluster({ binary, names: [...names], tags: tagsOf(names), separateRoutes: true });
+  const cluster = await startCluster({
+    binary,
+    accounts: hasAccess ? 'demo' : separateAccounts(),
+    names: [...names],
+    tags: tagsOf(names),
+    separateRoutes: true,
+  });
   afterServices(() => cluster.dispose());
   await cluster.waitUntilHealthy(60_000);
   const replicas = new ReplicaLab(cluster);
   const app = await connectAs(cluster, 'app', [cluster.server('n1')]);
   afterServices(() => app.close());
+
+  // Without access, Conclave hears of no deletion. If half of a server's streams vanish soon after its start, it reports a loss.
+  const lasting = Array.from({ length: hasAccess ? 0 : 8 }, (_, at) => `STAYS${at}`);
+  for (const name of lasting) await replicas.create(name, 3);
 
   async function create(name: string, on: readonly string[]) {
     await replicas.create(name, on.length, tagOf(on));
@@ -127,14 +147,13 @@ export async function stopLab(line: Line, names: readonly string[]) {
   async function deleteStreams({ number }: StopCase) {
     const isEmpty = async () => {
       const { streams } = (await replicas.api('STREAM.NAMES')) as { streams: string[] | null };
-      await Promise.all(
-        (streams ?? []).map((name) => app.request(`$JS.API.STREAM.DELETE.${name}`, '', { timeout: 3000 })),
-      );
-      return !streams?.length;
+      const left = (streams ?? []).filter((name) => !lasting.includes(name));
+      await Promise.all(left.map((name) => app.request(`$JS.API.STREAM.DELETE.${name}`, '', { timeout: 3000 })));
+      return left.length === 0;
     };
     await waitFor(isEmpty, { what: `the streams of case ${number} are deleted`, timeoutMs: 60_000 });
     await cluster.waitUntilHealthy(90_000);
   }
 
-  return { cluster, app, replicas, create, damage, harmAfterStop, heal, deleteStreams };
+  return { hasAccess, cluster, app, replicas, create, damage, harmAfterStop, heal, deleteStreams };
 }
