@@ -1,5 +1,10 @@
 import type { ReactNode } from 'react';
-import { storedTotals, type FailureImpact, type MetaImpact } from '../../domain/cluster/failure-impact/failure-impact';
+import {
+  exposedToDamage,
+  storedTotals,
+  type FailureImpact,
+  type MetaImpact,
+} from '../../domain/cluster/failure-impact/failure-impact';
 import type { HealthMark as MarkValue, StreamModel } from '../../domain/cluster/model/cluster-model';
 import { formatBytes, formatCount } from '../../text/format';
 import { literal } from '../../text/literal';
@@ -91,21 +96,32 @@ function streamLine(t: Translate, { streams: { stops, keep, without, notKnown } 
     id: 'streams',
     label: t('what-if:streams'),
     mark: stops.length > 0 ? 'crit' : notKnown.length > 0 ? 'unknown' : 'ok',
-    texts: t('what-if:stop', { count: stops.length }),
+    texts: t(
+      stops.some(({ replicas }) => replicas.some(({ isDamaged }) => isDamaged))
+        ? 'what-if:stopOrDamaged'
+        : 'what-if:stop',
+      { count: stops.length },
+    ),
     rest: joinFacts(rest),
   };
 }
 
-function dataLine(t: Translate, { streams: { unreachable, notKnown } }: FailureImpact): ImpactLine {
+function dataLine(t: Translate, impact: FailureImpact): ImpactLine {
+  const { unreachable, notKnown } = impact.streams;
+  const exposed = exposedToDamage(impact).length;
+  const damaged = exposed === 0 ? null : t('what-if:damaged', { count: exposed });
   const { single, messages, bytes } = storedTotals(unreachable);
   const count = unreachable.length;
   const values = { count, messages: formatCount(messages), bytes: formatBytes(bytes) };
   return {
     id: 'data',
     label: t('what-if:data'),
-    mark: count > 0 ? 'crit' : notKnown.length > 0 ? 'unknown' : 'ok',
-    texts: count === 0 ? t('what-if:reachable') : t('what-if:unreachable', values),
-    rest: single === 0 ? null : t('what-if:single', { count: single }),
+    mark: count + exposed > 0 ? 'crit' : notKnown.length > 0 ? 'unknown' : 'ok',
+    texts: count === 0 ? (damaged ?? t('what-if:reachable')) : t('what-if:unreachable', values),
+    rest:
+      count === 0
+        ? null
+        : joinFacts([single === 0 ? '' : t('what-if:single', { count: single }), damaged ?? '']) || null,
   };
 }
 

@@ -50,7 +50,9 @@ export function judgeGroups(facts: GroupFacts, server: ServerModel): GroupJudgem
   const others = cluster.servers.filter(
     ({ name, domain, presence }) => name !== server.name && domain === server.domain && isInService(presence),
   );
-  const streams = cluster.streams.filter((stream) => stream.offline === null && concerns(stream, server.name));
+  const streams = cluster.streams.filter(
+    (stream) => stream.offline === null && concerns(stream, server.name) && !isSplitPair(stream),
+  );
   const unhealthy = others.filter((other) => reportsTrouble(other, streams));
   const aboutOthers = facts.unreliable.filter(({ subjects }) => others.some(({ name }) => namesServer(subjects, name)));
   const reliable = others.filter(
@@ -104,6 +106,11 @@ function namesStream(subjects: readonly FindingSubject[], streams: readonly Stre
 
 function concerns({ replicas, group }: StreamModel, name: ServerName): boolean {
   return replicas.some(({ server }) => server === name) || group.desired?.replicas.includes(name) === true;
+}
+
+/** An R2 stream whose replicas cannot reach each other stops anyway, and a restart may be the repair of their route. */
+function isSplitPair({ replicas }: StreamModel): boolean {
+  return replicas.length === 2 && replicas.every(({ cutOffFrom, presence }) => cutOffFrom && isInService(presence));
 }
 
 /** A server also calls itself unhealthy for streams that this stop does not concern, and for consumers that are just starting. */

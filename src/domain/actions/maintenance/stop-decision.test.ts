@@ -35,6 +35,13 @@ describe('a missing route', () => {
     expect(decide(model, 'n1').blockers).toEqual([{ kind: 'routes', cuts: [['n2', 'n3']] }]);
   });
 
+  it('makes an R2 stream on its two ends a cost, although that stream has lost its leader', () => {
+    const split = assessedModel(three.withStream('PAIR', ['n2', 'n3'], { ...config, leader: null }), {
+      cuts: ['n2 n3'],
+    });
+    expect([kinds(split, 'n2'), stopping(split, 'n2')]).toEqual([[], ['PAIR']]);
+  });
+
   it('does not hold up the stop of one of its ends', () => {
     expect([kinds(model, 'n2'), stopping(model, 'n2')]).toEqual([[], []]);
   });

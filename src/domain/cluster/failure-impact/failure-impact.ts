@@ -85,6 +85,13 @@ export function failureImpactOf(cluster: FailureImpactCluster, chosen: Iterable<
   };
 }
 
+/** The streams that elect a leader or fall short of intact replicas, while a damaged replica remains and could then serve them. */
+export function exposedToDamage({ streams, lost }: FailureImpact): readonly StreamModel[] {
+  return [...streams.stops, ...streams.moves].filter(({ replicas }) =>
+    replicas.some(({ isDamaged, server }) => isDamaged && server !== null && !lost.includes(server)),
+  );
+}
+
 /** The number of R1 streams, and the total messages and bytes of all given streams. */
 export function storedTotals(streams: readonly StreamModel[]): {
   readonly single: number;

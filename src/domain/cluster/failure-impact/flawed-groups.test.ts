@@ -8,7 +8,7 @@ import { emptyFacts } from '../facts/facts';
 import type { ClusterModel } from '../model/cluster-model';
 import { usableVotes, type Cut } from '../model/usable-votes';
 import { criticalSetSteps } from './critical-sets';
-import { failureImpactOf } from './failure-impact';
+import { exposedToDamage, failureImpactOf } from './failure-impact';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('S', ['n1', 'n2', 'n3'], { config: true });
 const rowsOf = ({ servers, metas, streams }: ClusterModel) => ({
@@ -47,6 +47,8 @@ describe('a quorum counts only peers that reach each other and are intact', () =
   it('so the intact replicas beside a damaged one cannot be spared', () => {
     const model = assessedModel(three, { damage: { S: ['n2'] } });
     expect(['n1', 'n2', 'n3'].map((name) => stoppedBy(model, name))).toEqual([['S'], [], ['S']]);
+    const exposed = (name: string) => exposedToDamage(failureImpactOf(rowsOf(model), [serverName(name)])).length;
+    expect(['n1', 'n2'].map(exposed)).toEqual([1, 0]);
     expect(streamIn(model, 'S')).toMatchObject({ spare: 0, health: 'healthy' });
     expect(model.summary).toMatchObject({ surviveOne: 0, metaNextLoss: [] });
   });

@@ -29,6 +29,8 @@ export default {
   streamsUnread: '尚未加载流',
   stop_zero: '没有流会中断',
   stop_other: '{{count}} 个流将无法写入',
+  stopOrDamaged_other: '{{count}} 个流的完好副本达不到法定人数',
+  damaged_other: '{{count}} 个流可能由缺少消息的损坏副本提供服务',
   keep_other: '{{count}} 个继续运行',
   without_other: '{{count}} 个已失去法定人数',
   notKnown_other: '{{count}} 个副本分布未知',
