@@ -168,7 +168,7 @@ export const parts = {
     what: 'Random faults on 2.15 and 2.10: after each "safe to stop" the server is stopped, and all else keeps working',
     ...checks('checks/stops/', '--workers=5'),
     needs: ['newest server and 2.10', 'browser'],
-    load: 'busy',
+    load: 'alone',
   },
   'automation/slow-link': {
     what: 'A scripted restart and a check over 300 ms and 1 Mbit/s, with 3,000 consumers',
