@@ -11,6 +11,7 @@ const [stream] = seen(on('n1')).streams.keys();
 const plan = {
   command: { kind: 'streamMove', stream, from: 'n3' },
   permit: { kind: 'allowed' },
+  effect: { kind: 'copyGoes' },
   madeAt: at(0),
 } as Plan;
 
@@ -22,4 +23,20 @@ it('a run moves no replica of a stream that lacks another', () => {
 it('a run takes no risk that a person would have to accept', () => {
   const { permit } = withStepChecks({ model: () => seen(on('n3')) }, { ...plan, risk: 'crashDuringMove' });
   expect(permit).toEqual({ kind: 'refused', reason: 'crashDuringMove' });
+});
+
+it('a run makes no step-down that a damaged replica could win', () => {
+  const permitWith = (why: string) => {
+    const effect = { kind: 'leaderChanges', candidates: ['n3'], mayElect: [{ server: 'n2', why }] };
+    const stepDown = {
+      ...plan,
+      command: { kind: 'streamStepDown', stream, preferred: null },
+      effect,
+    } as unknown as Plan;
+    return withStepChecks({ model: () => seen(on('n1', 'n2', 'n3')) }, stepDown).permit;
+  };
+  expect(['damaged', 'behind'].map(permitWith)).toEqual([
+    { kind: 'refused', reason: 'successorDamaged' },
+    { kind: 'allowed' },
+  ]);
 });

@@ -16,6 +16,6 @@ it('a server whose operator JWT has expired is not called safe to stop', async (
   });
   const verdict = within(await until(() => screen.getByTestId('maintenance-verdict')));
   await until(() => verdict.getByText('The JWT of operator OP has expired'));
-  fireEvent.click(verdict.getByRole('button', { name: /^(Prepare|Continue)/ }));
+  fireEvent.click(await until(() => verdict.getByRole('button', { name: /^(Prepare|Continue)/ })));
   await until(() => expect(verdict.getByRole('heading').textContent).toBe('Renew the operator JWT before you stop n3'));
 });

@@ -29,7 +29,7 @@ import { namedConsumer, namedStream, type Blocker } from './checklist';
 import { unhealthyAmong } from './self-reported-health';
 import { hasKeptUp, type WriteMarks } from './write-marks';
 
-export interface GroupFacts {
+export interface StopScene {
   readonly cluster: EvacuationCluster;
   readonly consumers: readonly ConsumerModel[];
   readonly marks: WriteMarks;
@@ -44,7 +44,7 @@ export interface GroupJudgement {
   readonly remarks: readonly Blocker[];
 }
 
-export function judgeGroups(facts: GroupFacts, server: ServerModel): GroupJudgement {
+export function judgeGroups(facts: StopScene, server: ServerModel): GroupJudgement {
   const { cluster } = facts;
   const meta = cluster.metas.find(({ domain }) => domain === server.domain);
   const others = cluster.servers.filter(
@@ -85,7 +85,7 @@ export function judgeGroups(facts: GroupFacts, server: ServerModel): GroupJudgem
   return { blockers, remarks: isShort ? [] : causes };
 }
 
-interface Scene extends GroupFacts {
+interface Scene extends StopScene {
   readonly server: ServerName;
   /** The other servers that a quorum may depend on. */
   readonly reliable: ReadonlySet<ServerName>;

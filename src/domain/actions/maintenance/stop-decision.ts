@@ -11,12 +11,12 @@ import { peersOf } from '../preconditions/group';
 import { namedConsumer, namedStream, type Blocker, type NamedStream, type SelfReportedHealth } from './checklist';
 import { selfReportedHealthOf } from './self-reported-health';
 import { leadersStep, ledBy, type IsAccountReachable, type LeaderTerms, type StepWithId } from './steps';
-import { judgeGroups, type GroupFacts, type GroupJudgement } from './stop-blockers';
+import { judgeGroups, type StopScene, type GroupJudgement } from './stop-blockers';
 import { isHeldBy, type StoredGrant } from './stop-grant';
 import { stopImpactOf, type NamedImpact } from './stop-impact';
 import { hasKeptUp } from './write-marks';
 
-export interface StopFacts extends Omit<GroupFacts, 'unreliable'>, LeaderTerms {
+export interface StopFacts extends Omit<StopScene, 'unreliable'>, LeaderTerms {
   /** Streams, consumers and routes have been read lately, and the rules have run. */
   readonly isRead: boolean;
   readonly areRoutesDenied: boolean;
