@@ -99,7 +99,10 @@ export const guards = {
   ],
   'automation/churn': within('src/domain/cluster/assembly', 'coming-and-going forget name-only-row'),
   stops: [
-    ...within('src/domain/actions', 'maintenance/stop- maintenance/write-marks preconditions/successor'),
+    ...within(
+      'src/domain/actions',
+      'maintenance/stop- maintenance/route- maintenance/write-marks preconditions/successor',
+    ),
     ...within('src/domain/cluster', 'model/usable-votes diagnosis/assess diagnosis/bearing'),
     ...['src/engine/modules/assessment/', 'src/engine/modules/maintenance/', 'src/service/maintenance/'],
   ],

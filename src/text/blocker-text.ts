@@ -44,9 +44,13 @@ export function describeBlocker(t: Translate, blocker: Blocker): string {
     case 'reading':
     case 'routesDenied':
       return t(`maintenance:hindrance.${blocker.kind}`);
-    case 'routes': {
+    case 'routes':
+    case 'stalledRoutes': {
       const routes = blocker.cuts.map((cut) => cut.join(' – '));
-      return t('maintenance:hindrance.routes', { count: routes.length, routes: nameList(t, routes, maxNamesShown) });
+      return t(`maintenance:hindrance.${blocker.kind}`, {
+        count: routes.length,
+        routes: nameList(t, routes, maxNamesShown),
+      });
     }
     case 'finding':
       return t('maintenance:hindrance.finding', { title: describeFinding(t, blocker.finding).title });
@@ -78,6 +82,7 @@ const waysOn: Readonly<Partial<Record<Blocker['kind'], 'server' | 'routes' | 'fi
   noSpareVote: 'server',
   silent: 'server',
   routes: 'routes',
+  stalledRoutes: 'replicas',
   unhealthy: 'replicas',
   stopped: 'replicas',
   notWhole: 'replicas',

@@ -72,11 +72,15 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
   const askers = { command, page: pageAsker(page, command) };
   const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
   const patient = { timeoutMs: 90_000, intervalMs: 300 };
-  const areShownHealthy = (names: readonly string[]) =>
-    waitFor(() => names.every((name) => streams().find((one) => one.name === name)?.health === 'healthy'), {
-      what: 'healthy streams',
-      ...patient,
-    });
+  /** By reports from after the call. */
+  function areShownHealthy(names: readonly string[]) {
+    const since = Date.now();
+    const isHealthy = (name: string) => {
+      const stream = streams().find((one) => one.name === name);
+      return stream?.health === 'healthy' && stream.replicas.every(({ asOf }) => (asOf ?? 0) > since);
+    };
+    return waitFor(() => names.every(isHealthy), { what: 'healthy streams', ...patient });
+  }
 
   async function causeFault({ fault, streams: own }: StopCase) {
     if (fault.kind === 'cut') cluster.cutRoute(...fault.ends);

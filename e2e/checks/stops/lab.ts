@@ -90,7 +90,11 @@ export async function stopLab(line: Line, names: readonly string[], hasAccess: b
 
   /** What does not work for the clients of the servers that are left. */
   async function harmAfterStop(one: StopCase): Promise<readonly string[]> {
-    const running = cluster.servers.filter(({ state }) => state === 'running');
+    const left = cluster.servers.filter(({ state }) => state === 'running');
+    // The clients of one end of a stalled route cannot reach a leader on the other, whether or not a third server stops.
+    const stalled: readonly string[] =
+      one.fault.kind === 'held' && !one.fault.ends.includes(one.target) ? one.fault.ends : [];
+    const running = left.length > stalled.length ? left.filter(({ name }) => !stalled.includes(name)) : left;
     const clients = await Promise.all(running.map((server) => connectAs(cluster, 'app', [server])));
     const excused = [...one.accepted, ...harmedByFault(one)];
     const fails = (what: string, attempt: () => Promise<unknown>) =>

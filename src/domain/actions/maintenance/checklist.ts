@@ -46,6 +46,8 @@ export type Blocker =
   | { readonly kind: 'routesDenied' }
   /** Servers that keep running, and cannot reach each other. */
   | { readonly kind: 'routes'; readonly cuts: readonly Cut[] }
+  /** Pairs of a leader and a running follower from which it hears nothing. */
+  | { readonly kind: 'stalledRoutes'; readonly cuts: readonly Cut[] }
   /** An open finding that bears on stopping a server. */
   | { readonly kind: 'finding'; readonly finding: Finding }
   /** Between two steps of a run, the cluster only seems to be at rest. */

@@ -21,11 +21,11 @@ import type {
 } from '../../cluster/model/cluster-model';
 import { isLasting } from '../../cluster/model/consumer-plan';
 import { isInService } from '../../cluster/model/presence';
-import { cutsAmong } from '../../cluster/model/usable-votes';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { isChanging, type ReplicatedAsset } from '../preconditions/group';
 import { metaBlockers, predatesStart } from './blockers';
 import { namedConsumer, namedStream, type Blocker } from './checklist';
+import { routeBlockers } from './route-blockers';
 import { unhealthyAmong } from './self-reported-health';
 import { hasKeptUp, type WriteMarks } from './write-marks';
 
@@ -77,7 +77,7 @@ export function judgeGroups(facts: StopScene, server: ServerModel): GroupJudgeme
   const isShort = isMetaShort || ofGroups.length > 0;
   const unexplained = isMetaShort && causes.length === 0 ? [{ kind: 'noSpareVote', quorum: meta.quorum } as const] : [];
   const blockers = [
-    ...routeBlockers(cluster.servers.filter(({ name, domain }) => name !== server.name && domain === server.domain)),
+    ...routeBlockers(cluster, server),
     ...ofPeers.filter((one) => !isCause(one)),
     ...(isShort ? [...causes, ...unexplained, ...(causes.length > 0 ? listed : ofGroups)] : []),
     ...facts.unreliable.filter(({ subjects }) => namesStream(subjects, streams)).map(blockerOf),
@@ -123,13 +123,6 @@ function reportsTrouble({ health }: ServerModel, streams: readonly StreamModel[]
 
 function withoutPeer(meta: MetaGroup, name: ServerName): MetaGroup {
   return { ...meta, peers: meta.peers.filter(({ server }) => server !== name) };
-}
-
-/** Clients of one such server could not reach a leader on the other, even where a quorum remains. */
-function routeBlockers(others: readonly ServerModel[]): readonly Blocker[] {
-  const names = others.map(({ name }) => name);
-  const cuts = cutsAmong(names, (name) => others.find((other) => other.name === name)?.cutOffFrom);
-  return cuts.length > 0 ? [{ kind: 'routes', cuts }] : [];
 }
 
 function metaHolds({ server, reliable }: Scene, meta: MetaGroup): boolean {
