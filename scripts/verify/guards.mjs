@@ -103,7 +103,7 @@ export const guards = {
       'src/domain/actions',
       'maintenance/stop- maintenance/route- maintenance/write-marks preconditions/successor',
     ),
-    ...within('src/domain/cluster', 'model/usable-votes diagnosis/assess diagnosis/bearing'),
+    ...within('src/domain/cluster', 'model/usable-votes diagnosis/assess diagnosis/bearing topology/stalled-routes'),
     ...['src/engine/modules/assessment/', 'src/engine/modules/maintenance/', 'src/service/maintenance/'],
   ],
   'automation/slow-link': within('src/service', 'check/ maintenance/'),

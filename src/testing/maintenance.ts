@@ -14,6 +14,7 @@ export function decisionOn(cluster: EvacuationCluster, name: string | null, fact
   const plain: StopFacts = {
     ...{ cluster, consumers: [], marks: new Map(), now: at(0), isRead: true, areRoutesDenied: false },
     ...{ incidents: [], subjectsOf: ({ subjects }) => subjects, grant: null, otherRun: null, leaderRun: null },
+    stalledRoutes: [],
     isReached: () => true,
   };
   return server ? decideStop({ ...plain, ...facts }, server) : null;

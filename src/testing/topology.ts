@@ -38,9 +38,19 @@ export interface TestLink {
   readonly pendingBytes: number;
   /** Messages that each connection of a route has received. */
   readonly inMessages: number;
+  /** Messages that each connection of a route has sent. */
+  readonly outMessages: number;
 }
 
-const plain = { seenBy: 'both', rtt: 0.3, pool: 3, accounts: ['SYS'], pendingBytes: 0, inMessages: 0 } as const;
+const plain = {
+  seenBy: 'both',
+  rtt: 0.3,
+  pool: 3,
+  accounts: ['SYS'],
+  pendingBytes: 0,
+  inMessages: 0,
+  outMessages: 0,
+} as const;
 
 /** Servers and their connections, for tests of the topology view. Immutable. */
 export class TestTopology {
@@ -170,7 +180,7 @@ function routesOf(server: TestServer, link: TestLink, remote: TestServer): reado
     rtt: link.rtt,
     pendingBytes: link.pendingBytes,
     inMessages: link.inMessages,
-    outMessages: 0,
+    outMessages: link.outMessages,
     account: null,
     compression: null,
   };

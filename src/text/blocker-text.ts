@@ -82,7 +82,7 @@ const waysOn: Readonly<Partial<Record<Blocker['kind'], 'server' | 'routes' | 'fi
   noSpareVote: 'server',
   silent: 'server',
   routes: 'routes',
-  stalledRoutes: 'replicas',
+  stalledRoutes: 'routes',
   unhealthy: 'replicas',
   stopped: 'replicas',
   notWhole: 'replicas',

@@ -110,7 +110,7 @@ export function rightAnswer(one: StopCase, serviceAt: string | null): 'yes' | 'n
       // From one end of the route, the service cannot see the other.
       return isAtRisk || fault.ends.includes(serviceAt ?? '') ? 'open' : 'yes';
     case 'held':
-      return 'open';
+      return fault.ends.includes(target) ? 'open' : 'no';
     case 'frozen':
       if (
         servers.length === 3 ||

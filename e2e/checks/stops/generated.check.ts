@@ -3,7 +3,6 @@
  * CONCLAVE_STOP_SEED repeats a run, CONCLAVE_STOP_COUNT sets the cases of each cluster, and CONCLAVE_STOP_CASE picks some.
  */
 import { randomInt } from 'node:crypto';
-import { setTimeout as letAge } from 'node:timers/promises';
 import { expect, test, type Page } from '@playwright/test';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { accountId, domainName, streamKey, streamName } from '../../../src/domain/base/ids';
@@ -18,8 +17,6 @@ import { stopLab } from './lab';
 
 const count = Number(process.env['CONCLAVE_STOP_COUNT'] ?? 8);
 const only = process.env['CONCLAVE_STOP_CASE']?.split(',').map(Number);
-/** Nothing announces a stalled route. Missed heartbeats and then a poll show it within this time (ms). */
-const silenceShowsAfter = 8000;
 const secondsForYes = 60;
 /** Long enough for a wrong yes, which needs no more than moved leaders. */
 const secondsForNo = 15;
@@ -84,9 +81,8 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
 
   async function causeFault({ fault, streams: own }: StopCase) {
     if (fault.kind === 'cut') cluster.cutRoute(...fault.ends);
-    if (fault.kind === 'held') cluster.holdRoute(...fault.ends);
+    if (fault.kind === 'held') await lab.stallRoute(...fault.ends);
     if (fault.kind === 'frozen') await cluster.freeze(fault.server);
-    if (fault.kind === 'held') await letAge(silenceShowsAfter);
     if (fault.kind === 'run') {
       const round = Object.entries(own).flatMap(([name, on]) =>
         (on.length < 3 ? [] : on).map((from) => ({

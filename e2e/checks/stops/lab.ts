@@ -88,13 +88,22 @@ export async function stopLab(line: Line, names: readonly string[], hasAccess: b
     await cluster.waitUntilHealthy(60_000);
   }
 
+  /** A message is sent into the stalled route, because nobody can tell a stalled route from an idle one before that. */
+  async function stallRoute(from: string, to: string) {
+    const [sender, receiver] = await Promise.all(
+      [from, to].map((name) => connectAs(cluster, 'app', [cluster.server(name)])),
+    );
+    receiver!.subscribe('across', { callback: (_, message) => void message.respond() });
+    await waitFor(() => sender!.request('across').then(() => true), { what: `${from} reaches ${to}` });
+    cluster.holdRoute(from, to);
+    sender!.publish('across');
+    await sender!.drain();
+    await receiver!.close();
+  }
+
   /** What does not work for the clients of the servers that are left. */
   async function harmAfterStop(one: StopCase): Promise<readonly string[]> {
-    const left = cluster.servers.filter(({ state }) => state === 'running');
-    // The clients of one end of a stalled route cannot reach a leader on the other, whether or not a third server stops.
-    const stalled: readonly string[] =
-      one.fault.kind === 'held' && !one.fault.ends.includes(one.target) ? one.fault.ends : [];
-    const running = left.length > stalled.length ? left.filter(({ name }) => !stalled.includes(name)) : left;
+    const running = cluster.servers.filter(({ state }) => state === 'running');
     const clients = await Promise.all(running.map((server) => connectAs(cluster, 'app', [server])));
     const excused = [...one.accepted, ...harmedByFault(one)];
     const fails = (what: string, attempt: () => Promise<unknown>) =>
@@ -159,5 +168,5 @@ export async function stopLab(line: Line, names: readonly string[], hasAccess: b
     await cluster.waitUntilHealthy(90_000);
   }
 
-  return { hasAccess, cluster, app, replicas, create, damage, harmAfterStop, heal, deleteStreams };
+  return { hasAccess, cluster, app, replicas, create, damage, stallRoute, harmAfterStop, heal, deleteStreams };
 }

@@ -21,6 +21,7 @@ import type {
 } from '../../cluster/model/cluster-model';
 import { isLasting } from '../../cluster/model/consumer-plan';
 import { isInService } from '../../cluster/model/presence';
+import type { Cut } from '../../cluster/model/usable-votes';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { isChanging, type ReplicatedAsset } from '../preconditions/group';
 import { metaBlockers, predatesStart } from './blockers';
@@ -33,6 +34,7 @@ export interface StopScene {
   readonly cluster: EvacuationCluster;
   readonly consumers: readonly ConsumerModel[];
   readonly marks: WriteMarks;
+  readonly stalledRoutes: readonly Cut[];
   /** The open findings that make a server or a stream's replicas unreliable, each with all its subjects. */
   readonly unreliable: readonly { readonly finding: Finding; readonly subjects: readonly FindingSubject[] }[];
   readonly now: LocalMs;
@@ -77,7 +79,7 @@ export function judgeGroups(facts: StopScene, server: ServerModel): GroupJudgeme
   const isShort = isMetaShort || ofGroups.length > 0;
   const unexplained = isMetaShort && causes.length === 0 ? [{ kind: 'noSpareVote', quorum: meta.quorum } as const] : [];
   const blockers = [
-    ...routeBlockers(cluster, server),
+    ...routeBlockers(cluster.servers, facts.stalledRoutes, server),
     ...ofPeers.filter((one) => !isCause(one)),
     ...(isShort ? [...causes, ...unexplained, ...(causes.length > 0 ? listed : ofGroups)] : []),
     ...facts.unreliable.filter(({ subjects }) => namesStream(subjects, streams)).map(blockerOf),

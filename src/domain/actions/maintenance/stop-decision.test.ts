@@ -47,13 +47,12 @@ describe('a missing route', () => {
   });
 });
 
-it('a leader that hears nothing from a running peer blocks the stop of a third server', () => {
-  const stalled = five
-    .withoutStream('S')
-    .withStream('WIDE', all, { ...config, rows: { n2: peerRow('n2', { active: 20_000 }) } });
-  expect(decide(plain(stalled), 'n5').blockers).toEqual([{ kind: 'stalledRoutes', cuts: [['n1', 'n2']] }]);
-  expect(kinds(plain(stalled), 'n2')).toEqual([]);
-  expect(kinds(plain(stalled.withStream('HEARD', ['n1', 'n2', 'n3'], config)), 'n5')).toEqual([]);
+it('a stalled route blocks the stop of a third server, but not of its ends', () => {
+  const stalledRoutes = [[serverName('n2'), serverName('n3')] as const];
+  expect(decide(plain(five), 'n5', { stalledRoutes }).blockers).toEqual([
+    { kind: 'stalledRoutes', cuts: [['n2', 'n3']] },
+  ]);
+  expect(kinds(plain(five), 'n2', { stalledRoutes })).toEqual([]);
 });
 
 describe('a damaged replica', () => {

@@ -27,10 +27,11 @@ export interface StampedReport<T> {
   readonly value: T;
 }
 
-/** How many messages a server had received from each of its route peers. */
+/** How many messages a server had received from each of its route peers, and had sent to each. */
 export interface RouteTraffic {
   readonly stamp: Stamp;
   readonly received: ReadonlyMap<ServerId, Count>;
+  readonly sent: ReadonlyMap<ServerId, Count>;
 }
 
 /** Enough to span 10 s, also when the routes are polled every second for a while. */
@@ -76,15 +77,16 @@ export function foldRoutes(links: LinkReports, { server, routes }: RoutezReply, 
     known,
   );
   const stamp = stampOf(server, at);
-  const counted = withTraffic(named, server.name, { stamp, received: receivedOver(routes) });
+  const traffic = { stamp, received: sumByPeer(routes, 'inMessages'), sent: sumByPeer(routes, 'outMessages') };
+  const counted = withTraffic(named, server.name, traffic);
   const newest = put(links.routes, server.name, { stamp, value: routePeersOf(routes) });
   return newest === links.routes ? counted : { ...counted, routes: newest };
 }
 
-function receivedOver(routes: readonly RouteFacts[]): RouteTraffic['received'] {
-  const received = new Map<ServerId, Count>();
-  for (const { remoteId, inMessages } of routes) received.set(remoteId, add(received.get(remoteId) ?? 0, inMessages));
-  return received;
+function sumByPeer(routes: readonly RouteFacts[], figure: 'inMessages' | 'outMessages'): ReadonlyMap<ServerId, Count> {
+  const sums = new Map<ServerId, Count>();
+  for (const route of routes) sums.set(route.remoteId, add(sums.get(route.remoteId) ?? 0, route[figure]));
+  return sums;
 }
 
 function withTraffic(links: LinkReports, name: ServerName, report: RouteTraffic): LinkReports {

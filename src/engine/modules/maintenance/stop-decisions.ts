@@ -8,6 +8,7 @@ import type { ServerName } from '../../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import type { ClusterModel, ServerModel } from '../../../domain/cluster/model/cluster-model';
 import { reachableAmong } from '../../../domain/cluster/model/reachable';
+import { stalledRoutes } from '../../../domain/cluster/topology/stalled-routes';
 import { isBulk, isSameTask, phaseOfRun, type Run } from '../../../domain/runs/run';
 import { levelOf } from '../../../domain/session/access/levels';
 import type { ModuleContext } from '../../session/module';
@@ -56,6 +57,7 @@ export class StopDecisions {
       cluster,
       consumers: [...model.consumers.values()],
       marks,
+      stalledRoutes: stalledRoutes({ reports: this.context.host.facts.links, servers: model.servers, now: model.now }),
       now: model.now,
       isRead: isPictureCurrent(model) && areRoutesRead && diagnosis.hasJudged && grant !== undefined,
       areRoutesDenied,

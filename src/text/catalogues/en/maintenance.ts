@@ -234,8 +234,10 @@ export default {
     routesDenied: 'Conclave may not read the routes between the servers, so it has not checked them.',
     routes_one: 'Two servers that keep running have no route to each other: {{routes}}.',
     routes_other: '{{count}} routes are missing between the servers that keep running: {{routes}}.',
-    stalledRoutes_one: 'A leader has not seen a running peer lately, so their route may be stalled: {{routes}}.',
-    stalledRoutes_other: 'Leaders have not seen running peers lately, so their routes may be stalled: {{routes}}.',
+    stalledRoutes_one:
+      'The route between two servers that keep running is open, but does not deliver messages: {{routes}}.',
+    stalledRoutes_other:
+      '{{count}} routes between the servers that keep running are open, but do not deliver messages: {{routes}}.',
     finding: 'An open finding bears on this stop: {{title}}.',
     run: 'A run is changing streams: {{done}} of {{of}}.',
     consumers_one:

@@ -211,7 +211,7 @@ export default {
     grantUnreadable: '无法读取已保存的停止许可，因此可能有另一台服务器正在维护。',
     routesDenied: 'Conclave 无权读取服务器之间的路由，因此未检查路由。',
     routes_other: '继续运行的服务器之间缺少 {{count}} 条路由：{{routes}}。',
-    stalledRoutes_other: '领导者收不到运行中的对等节点的消息，它们之间的路由可能已停滞：{{routes}}。',
+    stalledRoutes_other: '继续运行的服务器之间有 {{count}} 条路由虽已连接，但不传递消息：{{routes}}。',
     finding: '有未解决的问题影响此次停止：{{title}}。',
     run: '有任务正在更改流：{{done}}/{{of}}。',
     consumers_other: '{{count}} 个消费者没有领导者，或有副本尚未确认同步：{{consumers}}。',
