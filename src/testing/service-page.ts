@@ -16,12 +16,10 @@ export async function openServicePage(
   const codec = new Codec();
   const watches: Map<number, unknown>[] = [];
   const responses: ((message: unknown) => void)[] = [];
-  let connectedTo: string | null = null;
   const hello = new Promise<Person | undefined>((resolve) => {
     socket.on('message', (data: Buffer, isBinary) => {
       const message = (isBinary ? codec.decode(data) : JSON.parse(data.toString())) as FromEngine;
       if (message.type === 'hello') resolve(message.person);
-      if (message.type === 'status') ({ connectedTo } = message.status);
       if (message.type === 'res') responses[message.id - 1]!(message);
       if (message.type !== 'patch') return;
       const rows = watches[message.watch - 1]!;
@@ -34,8 +32,6 @@ export async function openServicePage(
   await once(socket, 'open');
   return {
     person: await hello,
-    /** The server to which the service is connected. */
-    connectedTo: () => connectedTo,
     /** Resolves with the service's response, whether it has a `value` or an `error`. */
     request: (op: string, args: unknown) =>
       new Promise((resolve) => socket.send(codec.encode({ type: 'req', id: responses.push(resolve), op, args }))),

@@ -96,7 +96,7 @@ export function harmedByFault({ streams, fault }: StopCase): readonly string[] {
 }
 
 /** `open`: both answers can be right, and a yes is judged by what the stop does. */
-export function rightAnswer(one: StopCase, serviceAt: string | null): 'yes' | 'no' | 'open' {
+export function rightAnswer(one: StopCase): 'yes' | 'no' | 'open' {
   const { streams, fault, target, accepted, servers, hasChurn } = one;
   const own = Object.keys(streams).filter((name) => streams[name]!.includes(target));
   if (own.some((name) => streams[name]!.length < 3 && !accepted.includes(name))) return 'no';
@@ -107,8 +107,7 @@ export function rightAnswer(one: StopCase, serviceAt: string | null): 'yes' | 'n
       return 'yes';
     case 'cut':
       if (!fault.ends.includes(target)) return 'no';
-      // From one end of the route, the service cannot see the other.
-      return isAtRisk || fault.ends.includes(serviceAt ?? '') ? 'open' : 'yes';
+      return isAtRisk ? 'open' : 'yes';
     case 'held':
       return fault.ends.includes(target) ? 'open' : 'no';
     case 'frozen':

@@ -130,7 +130,7 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
     await areShownHealthy(Object.keys(one.streams));
     await causeFault(one);
     const churn = one.hasChurn ? [churnConsumers(lab.app, busy), churnStreams(lab.app, `BRIEF${one.number}_`)] : [];
-    const right = rightAnswer(one, colleague.connectedTo());
+    const right = rightAnswer(one);
     const answers = await askBoth(one, right === 'yes');
     const [before, last] = [answers.at(-2)!, answers.at(-1)!];
     const said = (which: readonly Answer[]) =>

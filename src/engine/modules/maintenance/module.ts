@@ -2,20 +2,24 @@ import type { GrantChange } from '../../../contract/features/runs';
 import { pageHolder, type StopGrant } from '../../../domain/actions/maintenance/stop-grant';
 import { serverName } from '../../../domain/base/ids';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
-import { phaseOfRun, type RunTask } from '../../../domain/runs/run';
+import { phaseOfRun, type Run, type RunTask } from '../../../domain/runs/run';
 import { ok } from '../../../lib/result';
 import { notAvailable, type OpHandlers } from '../../serving/op-server';
+import type { WatchedTopic } from '../../serving/watch-board';
 import { atMostOne } from '../../session/engine-view';
 import { editorOf, type EngineModule, type ModuleContext, type TopicReaders } from '../../session/module';
 import { DiagnosisModule } from '../diagnosis/module';
 import { RunsModule } from '../runs/module';
 import { GrantBook } from './grant-book';
+import { Reconnection } from './reconnection';
 import { StopDecisions } from './stop-decisions';
 
 /** Decides whether a server is safe to stop, and grants one stop at a time. A page also notes its steps here, so that anybody can continue or cancel them. */
 export class MaintenanceModule implements EngineModule {
   readonly #grants: GrantBook;
   readonly #decisions: StopDecisions;
+  readonly #reconnection = new Reconnection();
+  #isAsked = false;
 
   constructor(private readonly context: ModuleContext) {
     this.#grants = new GrantBook(context);
@@ -71,6 +75,14 @@ export class MaintenanceModule implements EngineModule {
   update(model: ClusterModel): void {
     this.#grants.update(model);
     this.#decisions.update(model);
+    const { modules, transport } = this.context;
+    // A new connection would interrupt the requests of a run.
+    const isWanted = this.#isAsked && ![...modules.get(RunsModule).rows.values()].some(sendsRequests);
+    if (this.#reconnection.isDue(model, isWanted)) transport.redial();
+  }
+
+  poll(watches: readonly WatchedTopic[]): void {
+    this.#isAsked = watches.some(({ topic }) => topic === 'stopDecision');
   }
 
   /** Polls the servers, their streams and their routes now, for a decision that must not rest on the last poll. */
@@ -99,4 +111,8 @@ export class MaintenanceModule implements EngineModule {
     await this.context.modules.get(DiagnosisModule).planStop({ server, mute: null }, null);
     return change === 'taken' ? 'done' : change;
   }
+}
+
+function sendsRequests(run: Run): boolean {
+  return phaseOfRun(run) === 'active' && run.task.kind !== 'maintenance';
 }
