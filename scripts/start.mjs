@@ -23,7 +23,7 @@ import { ensureStreamingServer } from './streaming/ensure.mjs';
 const preferred = { client: 4222, websocket: 8080, route: 6222, monitor: 8222, gateway: 7222, leaf: 7422 };
 
 /** Topologies cannot share data. */
-const dataFolders = { one: 'cluster', super: 'super-cluster', realistic: 'realistic-cluster' };
+const dataFolders = { one: 'cluster', super: 'super-cluster', realistic: 'realistic-cluster', edge: 'hub-and-edges' };
 
 await runDemo(startOptions, startUsage, startDemo);
 

@@ -13,7 +13,8 @@ import { SeparateRoutes } from './routes.mjs';
 import { Server } from './server.mjs';
 import { hasStartupRace, unseenSinceStart } from './startup-race.mjs';
 import { stateFile, writeState } from './state.mjs';
-import { oneCluster, singleServers, superCluster } from './topology.mjs';
+import { hubAndEdges, oneCluster, singleServers, superCluster } from './topology.mjs';
+import { Uplinks } from './uplinks.mjs';
 import { isAtLeast, serverVersion } from './version.mjs';
 
 /** @typedef {import('./accounts.mjs').Accounts} Accounts */
@@ -22,8 +23,8 @@ import { isAtLeast, serverVersion } from './version.mjs';
 /**
  * @typedef {object} ClusterOptions
  * @property {string} binary path of the nats-server
- * @property {'one' | 'super' | 'single'} [topology] one cluster, a super-cluster with a leaf node, or standalone servers: see
- *   `superCluster` and `singleServers`
+ * @property {'one' | 'super' | 'edge' | 'single'} [topology] one cluster, a super-cluster with a leaf node, a hub with two edges,
+ *   or standalone servers: see `topology.mjs`
  * @property {string[]} [names] server names; defaults to those of the topology
  * @property {string} [clusterName] for the `one` topology; defaults to `C1`
  * @property {string} [dir] for data, configuration and logs; kept afterwards. Defaults to a temporary folder, in memory if there is room
@@ -34,6 +35,8 @@ import { isAtLeast, serverVersion } from './version.mjs';
  * @property {import('./config.mjs').Certificate} [certificate] for the WebSocket listeners, which then use `wss:`
  * @property {boolean} [websocket] false: the servers have no `websocket` block, and nothing listens at their `wsUrl`
  * @property {import('./config.mjs').ClientTls} [clientTls] for the client ports; `remove` and `request` then do not work
+ * @property {string} [hubDomain] the JetStream domain of the servers that are not leaf nodes; none by default
+ * @property {boolean} [separateUplinks] sends each leaf node's connections through its own relays, for `uplinks`; on for `edge`
  * @property {number} [leafRelayPort] where leaf nodes connect instead of to the hub
  * @property {string} [extraConfig] lines added to every server's configuration
  * @property {string} [jetstream] lines added to every server's `jetstream` block, such as `limits { max_ack_pending: 500 }`
@@ -71,6 +74,7 @@ export class Cluster {
     const topologies = {
       one: () => oneCluster(clusterName, names),
       super: () => superCluster(names),
+      edge: () => hubAndEdges(names),
       single: () => singleServers(names),
     };
     this.#topology = topologies[options.topology ?? 'one']();
@@ -85,6 +89,8 @@ export class Cluster {
     const { accounts = 'demo', passwords } = options;
     this.#accounts = accounts === 'demo' ? demoAccounts(this.version, passwords) : accounts;
     if (options.separateRoutes) this.#routes = new SeparateRoutes();
+    /** Cuts, holds and joins a leaf node's connections to its hub. Requires `separateUplinks`. */
+    this.uplinks = (options.separateUplinks ?? options.topology === 'edge') ? new Uplinks() : undefined;
     /** The users. Passwords are regenerated on every start unless provided. */
     this.logins = this.#accounts.logins;
   }
@@ -319,7 +325,7 @@ export class Cluster {
     const alive = this.#servers.filter((server) => server.state !== 'stopped');
     await Promise.all(alive.map((server) => this.#endForGood(server)));
     for (const server of this.#servers) Object.values(server.ports).forEach(releasePort);
-    await this.#routes?.close();
+    await Promise.all([this.#routes?.close(), this.uplinks?.close()]);
     if (this.#temporary) keepLogsIn(this.dir);
     const guardian = this.#guardian;
     this.#guardian = undefined;
@@ -332,7 +338,8 @@ export class Cluster {
     const place = this.#topology.placeOf(name);
     const tags = this.#options.tags?.[name] ?? (this.#options.hasZones === false ? [] : place.tags);
     const ports = await choosePorts(countedUp(this.#options.ports, this.#servers.length));
-    const server = new Server(join(this.dir, name), name, { ...place, tags }, ports);
+    const domain = place.domain ?? this.#options.hubDomain;
+    const server = new Server(join(this.dir, name), name, { ...place, tags, ...(domain && { domain }) }, ports);
     this.#servers.push(server);
     return server;
   }
@@ -361,17 +368,25 @@ export class Cluster {
       certificate: this.#options.certificate,
       websocket: this.hasWebSocket,
       clientTls: this.clientTls,
-      leafRelayPort: this.#options.leafRelayPort,
+      leafRelayPorts: await this.#leafRelayPorts(server),
       extra: this.#options.extraConfig,
       jetstream: this.#options.jetstream,
     });
     await server.start(this.#options.binary, config, () => this.#saveState());
   }
 
+  /** @param {Server} server */
+  async #leafRelayPorts(server) {
+    const { leafRelayPort } = this.#options;
+    if (this.uplinks === undefined) return leafRelayPort === undefined ? undefined : [leafRelayPort];
+    const hubs = this.#servers.filter(({ place }) => place.cluster === this.clusters[0]);
+    return server.place.kind === 'leaf' ? this.uplinks.portsOf(server, hubs) : [];
+  }
+
   async #waitUntilLinked(timeoutMs = 30_000) {
     const hub = this.#options.leafRelayPort === undefined ? this.clusters[0] : undefined;
     /** @type {(a: string, b: string) => boolean} */
-    const isCut = (a, b) => this.#routes?.isCut(a, b) ?? false;
+    const isCut = (a, b) => (this.#routes?.isCut(a, b) ?? false) || (this.uplinks?.isCut(a) ?? false);
     await waitUntilLinked(this.#servers, { version: this.version, hub, isCut }, timeoutMs);
   }
 

@@ -21,7 +21,7 @@
  * @property {Certificate | undefined} [certificate] for the WebSocket listener; unencrypted by default
  * @property {boolean | undefined} [websocket] false: no WebSocket listener
  * @property {ClientTls | undefined} [clientTls]
- * @property {number | undefined} [leafRelayPort] where a leaf node connects instead of to the hub
+ * @property {readonly number[] | undefined} [leafRelayPorts] where a leaf node connects instead of to the hub, which then hides its own addresses
  * @property {string | undefined} [extra] additional top-level lines
  * @property {string | undefined} [jetstream] additional lines for the `jetstream` block
  */
@@ -49,7 +49,7 @@ jetstream {
 }
 ${clientTls === undefined ? '' : clientPortTls(clientTls)}${config.websocket === false ? '' : websocket(config)}\
 ${{ leaf: leafRemotes, single: () => '', member: cluster }[place.kind](config)}${!isLeaf && config.clusters.length > 1 ? gateways(config) : ''}${
-    !isLeaf && hasLeafs ? `leafnodes {\n  listen: "127.0.0.1:${ports.leaf}"\n}\n` : ''
+    !isLeaf && hasLeafs ? leafListener(config) : ''
   }include ${quote(`../${isLeaf ? 'leaf-accounts.conf' : 'accounts.conf'}`)}
 ${extra}
 `;
@@ -100,13 +100,17 @@ ${clusters.map((name) => `    { name: ${quote(name)}, urls: ${quote(urls(others,
 }
 `;
 
+/** @param {ServerConfig} config */
+const leafListener = ({ server, leafRelayPorts }) =>
+  `leafnodes {\n  listen: "127.0.0.1:${server.ports.leaf}"\n${leafRelayPorts ? '  no_advertise: true\n' : ''}}\n`;
+
 /**
  * The leaf node connects to any server of the first cluster. It shares the system account, which makes it visible, and
  * `APP`, whose streams can then be replicated between the domains.
  * @param {ServerConfig} config
  */
-function leafRemotes({ others, clusters: [hub = ''], logins, leafRelayPort }) {
-  const hubs = leafRelayPort === undefined ? urls(others, hub, 'leaf') : [`nats://127.0.0.1:${leafRelayPort}`];
+function leafRemotes({ others, clusters: [hub = ''], logins, leafRelayPorts }) {
+  const hubs = leafRelayPorts?.map((port) => `nats://127.0.0.1:${port}`) ?? urls(others, hub, 'leaf');
   const bound = { $SYS: logins.admin, APP: logins.app };
   const remotes = Object.entries(bound).map(([account, { user, password }]) => {
     const places = hubs.map((url) => url.replace('//', `//${user}:${password}@`));

@@ -13,7 +13,7 @@ import { waitFor } from './wait.mjs';
  * @typedef {object} ExpectedLinks
  * @property {string} version of the servers, such as `2.15.1`
  * @property {string | undefined} hub the cluster to which leaf nodes connect; none if they connect through a relay
- * @property {(a: string, b: string) => boolean} isCut whether the route between two servers is blocked on purpose
+ * @property {(a: string, b: string) => boolean} isCut whether the connection between two servers is blocked on purpose
  */
 
 /** A leaf node connects once for the system account and once for `APP`. */
@@ -43,7 +43,8 @@ export async function waitUntilLinked(servers, expected, timeoutMs) {
  */
 async function missingLinks(server, running, { version, hub, isCut }) {
   const { name, place } = server;
-  if (place.kind === 'leaf') return running.some((other) => other.place.cluster === hub) ? missingHub(server) : [];
+  if (place.kind === 'leaf')
+    return running.some((other) => other.place.cluster === hub && !isCut(name, other.name)) ? missingHub(server) : [];
   const others = running.filter((other) => other !== server && other.place.kind === 'member');
   const peers = others.filter((other) => other.place.cluster === place.cluster && !isCut(name, other.name));
   const clusters = new Set(others.map((other) => other.place.cluster).filter((cluster) => cluster !== place.cluster));

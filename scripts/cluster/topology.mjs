@@ -3,7 +3,7 @@
  * @typedef {object} Place a server's position in the topology
  * @property {'member' | 'single' | 'leaf'} kind a meta group peer, a standalone server, or a leaf node with its own JetStream domain
  * @property {string} cluster as reported by the server; one without a cluster reports its own name
- * @property {string} [domain] JetStream domain; leaf nodes only
+ * @property {string} [domain] JetStream domain; by default only leaf nodes have one
  * @property {string[]} tags
  */
 
@@ -49,6 +49,18 @@ export function superCluster(names) {
       return leafPlace(name) ?? unplaced(name);
     },
   };
+}
+
+export const hubName = 'central';
+
+/**
+ * A cluster of three servers as the hub, and two leaf nodes, each with a JetStream domain of its own.
+ * @param {string[]} [names] defaults to `n1` to `n3`, `leaf1` and `leaf2`
+ * @returns {Topology}
+ */
+export function hubAndEdges(names = ['n1', 'n2', 'n3', 'leaf1', 'leaf2']) {
+  const hub = oneCluster(hubName, names);
+  return { ...hub, placeOf: (name) => leafPlace(name) ?? hub.placeOf(name) };
 }
 
 /**

@@ -193,9 +193,14 @@ async function answer(text, perform) {
 export async function actOn(cluster, { action, server }) {
   if (action !== 'status') {
     if (server === undefined) throw new Error(`which server? for example: npm run cluster -- ${action} n3`);
-    await cluster[action](server);
+    if (action !== 'cut' && action !== 'join') await cluster[action](server);
+    else if (cluster.uplinks === undefined) throw new Error(`${action} needs the demo of: npm start -- --edge`);
+    else cluster.uplinks[action](server);
   }
-  return describeStatus(await cluster.status());
+  const cut = cluster.servers.filter(({ name }) => cluster.uplinks?.isCut(name));
+  return [describeStatus(await cluster.status()), ...cut.map(({ name }) => `${name} is cut off from the hub`)].join(
+    '\n',
+  );
 }
 
 /**

@@ -3,7 +3,6 @@ import { isAtLeast } from '../cluster/version.mjs';
 import { waitFor } from '../cluster/wait.mjs';
 import { askUntilAnswered } from './ask.mjs';
 import { connectAs } from './client.mjs';
-import { leafStreams, mirrorOf } from './super-assets.mjs';
 import { workloadOf } from './workload.mjs';
 
 /** @typedef {import('../cluster/cluster.mjs').Cluster} Cluster */
@@ -25,10 +24,12 @@ export async function fillDemo(cluster) {
   await cluster.waitUntilHealthy();
   const [first = ''] = cluster.clusters;
   const leafs = cluster.servers.filter(({ kind, state }) => kind === 'leaf' && state === 'running');
-  const wanted = workloadOf(cluster).streams;
-  const mirrors = leafs.flatMap(({ domain }) => (domain === undefined ? [] : [mirrorOf(domain)]));
+  const { streams: wanted, sites } = workloadOf(cluster);
+  const mirrors = sites?.copiesOf(leafs.flatMap(({ domain }) => domain ?? [])) ?? [];
   // Leaf nodes come first: a mirror looks for its upstream when it is created, and only occasionally after that.
-  const filled = await Promise.all(leafs.map((leaf) => fill(cluster, [leaf], leafStreams, false)));
+  const filled = await Promise.all(
+    leafs.map((leaf) => fill(cluster, [leaf], sites?.streamsAt(leaf.domain ?? '') ?? [], false)),
+  );
   const members = cluster.servers.filter((server) => server.kind === 'member' && server.cluster === first);
   filled.push(await fill(cluster, members, [...wanted, ...mirrors], true));
   return {

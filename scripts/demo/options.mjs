@@ -2,11 +2,12 @@
 /** The arguments of `npm start --`, `npm run example:embed --` and `npm run cluster --`. */
 import util from 'node:util';
 
-export const startUsage = `npm start -- [--port 4173] [--super | --realistic] [--legacy] [--fresh] [--quiet-cluster] [--dev]
+export const startUsage = `npm start -- [--port 4173] [--super | --realistic | --edge] [--legacy] [--fresh] [--quiet-cluster] [--dev]
 
   --port           port of the page; the service takes the next. A port in use is replaced by a free one
   --super          two clusters of three servers, joined by gateways, and a leaf node, instead of one of five
   --realistic      three servers and 40 streams with long names, only a system user, and anonymous applications
+  --edge           a hub of three servers and two leaf nodes that store and forward, with links that you can cut
   --legacy         also two NATS Streaming systems, to watch and to move to JetStream. Needs Go
   --fresh          discard the data of the previous run, and the service's history
   --quiet-cluster  no traffic, and no ephemeral consumers
@@ -26,6 +27,7 @@ export const clusterUsage = `npm run cluster -- status | kill n3 | stop n3 | fre
   add      adds a server, such as n6; in a super-cluster, such as n4-c1, n4-c2 or leaf2
   remove   stops a server, removes it from the meta group, deletes its data
   reset    recreates all servers with fresh data
+  cut      with --edge: closes a leaf node's link to the hub, such as that of leaf1        join    restores it
   --demo 2 acts on the second demo if two are running
 
 With npm start -- --legacy, kill, stop, freeze, thaw and start also take the NATS Streaming servers, such as stan-1.
@@ -41,13 +43,15 @@ export const actions = /** @type {const} */ ([
   'add',
   'remove',
   'reset',
+  'cut',
+  'join',
 ]);
 /** @typedef {typeof actions[number]} Action */
 
 /**
  * @typedef {object} StartOptions
  * @property {number} port of the page
- * @property {'one' | 'super' | 'realistic'} topology
+ * @property {'one' | 'super' | 'realistic' | 'edge'} topology
  * @property {boolean} fresh
  * @property {boolean} hasTraffic
  * @property {boolean} hasStreaming
@@ -64,6 +68,7 @@ export function startOptions(words) {
     port: { type: 'string', default: '4173' },
     super: { type: 'boolean' },
     realistic: { type: 'boolean' },
+    edge: { type: 'boolean' },
     legacy: { type: 'boolean' },
     fresh: { type: 'boolean' },
     'quiet-cluster': { type: 'boolean' },
@@ -71,8 +76,10 @@ export function startOptions(words) {
   });
   if (values.help) return 'help';
   const port = portOf(values.port, startUsage);
-  if (values.super && values.realistic) throw new Error(`choose either --super or --realistic\n\n${startUsage}`);
-  const topology = values.super ? 'super' : values.realistic ? 'realistic' : 'one';
+  const [topology = 'one', another] = /** @type {const} */ (['super', 'realistic', 'edge']).filter(
+    (name) => values[name],
+  );
+  if (another !== undefined) throw new Error(`choose either --${topology} or --${another}\n\n${startUsage}`);
   return {
     port,
     topology,

@@ -48,7 +48,7 @@ export const leafStreams = [
 ];
 
 /** @type {readonly import('./assets.mjs').Publishing[]} */
-export const leafTraffic = [
+const leafTraffic = [
   { account: 'app', subject: 'sensors.temperature', rate: 8 },
   { account: 'app', subject: 'edge.logs.door', rate: 1 },
 ];
@@ -58,7 +58,7 @@ export const leafTraffic = [
  * @param {string} domain of the leaf node
  * @returns {DemoStream}
  */
-export const mirrorOf = (domain) => ({
+const mirrorOf = (domain) => ({
   account: 'app',
   config: {
     name: `SENSORS_${domain.toUpperCase()}`,
@@ -68,3 +68,10 @@ export const mirrorOf = (domain) => ({
     placement: { cluster: 'c1' },
   },
 });
+
+/** @type {import('./workload.mjs').Sites} */
+export const superSites = {
+  streamsAt: () => leafStreams,
+  trafficAt: () => leafTraffic,
+  copiesOf: (domains) => domains.map(mirrorOf),
+};

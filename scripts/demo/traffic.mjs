@@ -1,7 +1,6 @@
 // @ts-check
 import { connectAs } from './client.mjs';
 import { readBatch } from './read.mjs';
-import { leafTraffic } from './super-assets.mjs';
 import { Watcher } from './watcher.mjs';
 import { workloadOf } from './workload.mjs';
 
@@ -60,8 +59,9 @@ export async function startTraffic(cluster, { varies = false } = {}) {
     ticks += 1;
     for (const { account, subject, rate } of workload.traffic)
       publishAll(connections[account], subject, due(rate, ticks, varies ? swells[account] : undefined));
-    for (const leaf of atLeafs)
-      for (const { subject, rate } of leafTraffic) publishAll(leaf, subject, due(rate, ticks));
+    for (const [index, leaf] of atLeafs.entries())
+      for (const { subject, rate } of workload.sites?.trafficAt(leafs[index]?.domain ?? '') ?? [])
+        publishAll(leaf, subject, due(rate, ticks));
     for (const { account, stream, consumer, rate } of workload.readers) {
       const batch = due(rate, ticks);
       if (batch > 0) track(readBatch(connections[account], stream, consumer, batch));

@@ -1,0 +1,50 @@
+// @ts-check
+/** The assets of a hub whose edge sites store messages and forward them. */
+
+/** @typedef {import('./assets.mjs').DemoStream} DemoStream */
+
+const day = 86_400e9;
+const atHub = { num_replicas: 3, max_age: day, max_bytes: 64 * 1024 * 1024 };
+
+/** @param {string} name @param {string} domain */
+const at = (name, domain) => ({ name, external: { api: `$JS.${domain}.API` } });
+
+/**
+ * Each site has subjects of its own, because a message reaches every site that listens on its subject. Its readings last
+ * for about three minutes without the hub.
+ * @type {import('./workload.mjs').Sites}
+ */
+const edgeSites = {
+  streamsAt: (domain) => [
+    {
+      account: 'app',
+      config: { name: 'READINGS', subjects: [`readings.${domain}.>`], max_msgs: 1500, num_replicas: 1 },
+    },
+    { account: 'app', config: { name: 'SALES', subjects: [`sales.${domain}.>`], max_age: day, num_replicas: 1 } },
+  ],
+  trafficAt: (domain) => [
+    { account: 'app', subject: `readings.${domain}.temperature`, rate: 8 },
+    { account: 'app', subject: `sales.${domain}.till`, rate: 1 },
+  ],
+  copiesOf: (domains) => [
+    ...domains.map(
+      (domain) =>
+        /** @type {DemoStream} */ ({
+          account: 'app',
+          config: { name: `READINGS_${domain.toUpperCase()}`, mirror: at('READINGS', domain), ...atHub },
+        }),
+    ),
+    { account: 'app', config: { name: 'ALL_SALES', sources: domains.map((domain) => at('SALES', domain)), ...atHub } },
+  ],
+};
+
+/** @type {import('./workload.mjs').Workload} */
+export const edgeWorkload = {
+  streams: [{ account: 'orders', config: { name: 'ORDERS', subjects: ['orders.>'], ...atHub } }],
+  buckets: { keyValue: [], objects: [] },
+  clients: { orders: 'order-service', app: 'head-office' },
+  traffic: [{ account: 'orders', subject: 'orders.new', rate: 2 }],
+  readers: [],
+  watchers: [],
+  sites: edgeSites,
+};
