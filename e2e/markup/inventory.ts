@@ -99,6 +99,7 @@ export const inventory = {
   'totals.uniqueTag': 'uniqueTag',
   'varz.settings': 'featureFlag',
   'expiringOperators.name': 'featureFlag',
+  'remotes.addresses': 'featureFlag',
   // `hold-up.e2e.ts` puts markup into it.
   'subscribed.group': null,
   // Never shown.

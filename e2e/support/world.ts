@@ -32,8 +32,8 @@ export interface WorldOptions {
   readonly line?: Line;
   readonly traffic?: boolean;
   readonly fill?: boolean;
-  /** One cluster of five servers (the default), or two clusters of three with a leaf node. */
-  readonly topology?: 'one' | 'super';
+  /** One cluster of five servers (the default), two clusters of three with a leaf node, or a hub with two edges. */
+  readonly topology?: 'one' | 'super' | 'edge';
   /** The cluster of `npm start -- --realistic`. */
   readonly isRealistic?: boolean;
   /** Server names. Defaults to those of the topology. */

@@ -18,6 +18,8 @@ import {
   serverName,
   streamKey,
   streamName,
+  streamPlace,
+  type StreamKey,
 } from '../domain/base/ids';
 import { useCluster } from '../state/cluster/use-rows';
 import { trust } from '../state/engine/trust';
@@ -31,6 +33,7 @@ import { describeLack } from '../widgets/lack-text';
 import { aboutCluster } from './about-cluster';
 import * as pages from './screens';
 import { ClusterNames } from './shell/cluster-names';
+import { InItsDomain } from './shell/in-its-domain';
 import { WithGuide } from './shell/with-guide';
 
 /**
@@ -51,11 +54,11 @@ export function makeRouter(Root: () => ReactNode, history: RouterHistory = creat
       getParentRoute: () => rootRoute,
       path,
       component: function Route() {
-        return (
-          <WithGuide>
-            <Screen {...usePlace()} />
-          </WithGuide>
-        );
+        const place = usePlace();
+        const screen = <Screen {...place} />;
+        const named = streamNamedBy(path, place);
+        const lacksDomain = named !== null && streamPlace(named).domain === '';
+        return <WithGuide>{lacksDomain ? <InItsDomain stream={named}>{screen}</InItsDomain> : screen}</WithGuide>;
       },
     });
   const ofStream = '/c/$cluster/streams/$account/$stream';
@@ -177,6 +180,12 @@ function usePlace() {
     keyValue: keyOf(bucketStream('keyValue', bucket)),
     objects: keyOf(bucketStream('objects', bucket)),
   };
+}
+
+function streamNamedBy(path: string, { stream, keyValue, objects }: RoutePlace): StreamKey | null {
+  if (path.includes('$stream')) return stream;
+  if (!path.includes('$bucket')) return null;
+  return path.includes('/kv/') ? keyValue : objects;
 }
 
 /** Screens that make changes render only in documents that bundle their code. */

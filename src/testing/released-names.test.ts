@@ -19,7 +19,7 @@ import type {
 import type { RefusalReason } from '../domain/actions/commands/refusal';
 import type { EvacuationPhase, EvacuationRunState, EvacuationVerdict } from '../domain/actions/evacuation/evacuation';
 import type { RememberedStream } from '../domain/cluster/inventory/inventory';
-import type { UpstreamState } from '../domain/cluster/model/upstreams';
+import type { CopyState } from '../domain/cluster/balance/copies/copy-balance';
 import type { CellState } from '../domain/cluster/placement/cell';
 import { consumerFields } from '../domain/config/consumer/fields';
 import type { Shapes } from '../domain/config/schema/field';
@@ -50,7 +50,7 @@ interface Today {
   EvacuationPhase: EvacuationPhase['kind'];
   EvacuationState: EvacuationRunState['kind'];
   EvacuationVerdict: EvacuationVerdict['kind'];
-  FeedState: Names<UpstreamState>;
+  FeedState: Names<CopyState>;
   GivenUp: Names<AcceptedLoss>;
   JobEnd: JobEnd['kind'];
   KeptDraft: Names<KeptDraft>;

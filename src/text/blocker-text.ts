@@ -41,6 +41,7 @@ export function describeBlocker(t: Translate, blocker: Blocker): string {
     case 'granted':
       return describeGrant(t, blocker.grant);
     case 'grantUnreadable':
+    case 'standalone':
     case 'reading':
     case 'routesDenied':
       return t(`maintenance:hindrance.${blocker.kind}`);

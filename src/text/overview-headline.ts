@@ -7,6 +7,7 @@ import type { Leadership } from '../domain/cluster/raft/leadership';
 import { formatAge, formatShare } from './format';
 import { literal } from './literal';
 import { formatList, formatNumber, joinSentences, type ListKind } from './locale';
+import { fullName } from './name-label';
 import type { Translate } from './translator';
 
 /** The overview's first line: what is wrong and what the next failure would cost. */
@@ -55,7 +56,7 @@ export function overviewHeadline(t: Translate, input: OverviewHeadlineInput): Ov
   const risks = [...(summary.reading === null ? streamRisks(t, summary) : []), ...metaNextLoss(t, input)];
   const verdict = verdictOf(input, wrong.length > 0, gaps.length > 0);
   const [reasons, notes] = wrong.length > 0 ? [wrong, gaps] : [gaps, []];
-  const fallback = verdict === 'healthy' ? allUp(t, summary) : lesserTrouble(t, summary);
+  const fallback = verdict === 'healthy' ? allUp(t, summary) : lesserTrouble(t, input);
   return {
     ...worded(verdict),
     reason: reasons[0] ?? fallback,
@@ -84,8 +85,10 @@ function verdictOf({ summary, problems }: OverviewHeadlineInput, isWrong: boolea
   return mark === 'unknown' || hasGaps || uncertain > 0 ? 'unknown' : 'healthy';
 }
 
-function lesserTrouble(t: Translate, { underReplicated: count }: Summary): string {
-  return count > 0 ? t('overview:sentence.underReplicated', { count }) : t('overview:sentence.details');
+function lesserTrouble(t: Translate, { summary: { underReplicated, stalled }, metas }: OverviewHeadlineInput): string {
+  if (underReplicated > 0) return t('overview:sentence.underReplicated', { count: underReplicated });
+  if (stalled) return t('overview:sentence.stalled', { count: stalled.count, stream: fullName(stalled.first) });
+  return t(metas.length === 0 ? 'overview:sentence.detailsOfStreams' : 'overview:sentence.details');
 }
 
 function allUp(t: Translate, { servers, streams, listing }: Summary): string {
@@ -107,7 +110,10 @@ function whatIsWrong(t: Translate, input: OverviewHeadlineInput): readonly strin
     ...waiting(t, summary),
   ];
   const count = problems?.count ?? 0;
-  return wrong.length === 0 && isDegraded(problems) ? [t('overview:sentence.problems', { count })] : wrong;
+  if (wrong.length > 0) return wrong;
+  if (isDegraded(problems)) return [t('overview:sentence.problems', { count })];
+  const full = problems?.justFull;
+  return full ? [t('overview:sentence.full', { count: full.count, stream: fullName(full.first) })] : [];
 }
 
 function quietProblems(t: Translate, { problems }: OverviewHeadlineInput): readonly string[] {

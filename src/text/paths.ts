@@ -49,6 +49,7 @@ export const paths = {
     });
   },
   topology: (cluster: string, search?: Search) => place(cluster, ['topology'], search),
+  flows: (cluster: string) => place(cluster, ['topology'], { view: 'flows' }),
   servers: (cluster: string, search?: Search) => place(cluster, ['servers'], search),
   server: (cluster: string, server: ServerName, search?: Search) => place(cluster, ['servers', server], search),
   maintenance: (cluster: string, server: ServerName, search?: Search) =>

@@ -1,7 +1,7 @@
 import { accountId } from '../domain/base/ids';
-import type { SubjectMapping } from '../domain/replies/accounts';
+import type { ServiceImport, SubjectMapping } from '../domain/replies/accounts';
 import type { AccountzReply } from '../domain/replies/servers';
-import { entries, field, fields, list, text, named, nameOrNull, optional, rows } from './decode';
+import { entries, field, fields, flag, list, text, named, nameOrNull, optional, rows } from './decode';
 import { systemFamily } from './family';
 
 /** `$SYS.REQ.SERVER.*.ACCOUNTZ` without an account in the request. */
@@ -18,4 +18,17 @@ export const accountMappingsReply = systemFamily<readonly SubjectMapping[]>('ACC
 
 function subjectMapping(source: string, value: unknown): SubjectMapping {
   return { source, destinations: list((one) => field(fields(one), 'subject', text))(value) };
+}
+
+/** The same, of which only the imported services are read. */
+export const accountImportsReply = systemFamily<readonly ServiceImport[]>('ACCOUNTZ', (data) =>
+  rows(field(data, 'account_detail', fields), 'imports', serviceImport).flat(),
+);
+
+function serviceImport(value: unknown): readonly ServiceImport[] {
+  const entry = fields(value);
+  if (optional(entry, 'type', text, '') !== 'service' || optional(entry, 'invalid', flag, false)) return [];
+  const subject = field(entry, 'subject', text);
+  const local = optional(entry, 'local_subject', text, null) ?? optional(entry, 'to', text, subject);
+  return [{ account: field(entry, 'account', named(accountId)), subject, local }];
 }

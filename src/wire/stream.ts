@@ -69,8 +69,10 @@ const length: Decoder<number> = (value) => {
 function sourceFacts(value: unknown): SourceFacts {
   const source = fields(value);
   const external = optional(source, 'external', externalApi, null);
+  const sequence = optional(source, 'seq', counter, null);
   return {
     ...(external === null ? {} : { external }),
+    ...(sequence === null ? {} : { sequence }),
     name: field(source, 'name', text),
     lag: optional(source, 'lag', counter, 0),
     active: optional(source, 'active', contact, null),

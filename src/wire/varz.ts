@@ -28,6 +28,7 @@ export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {
   const websocket = optional(data, 'websocket', fields, {});
   const jetstream = optional(data, 'jetstream', fields, {});
   const config = optional(jetstream, 'config', fields, {});
+  const remotes = rows(optional(data, 'leaf', fields, {}), 'remotes', leafRemote);
   const syncInterval = optional(config, 'sync_always', flag, false)
     ? 'always'
     : optional(config, 'sync_interval', nanoseconds, null);
@@ -49,6 +50,7 @@ export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {
     systemAccount: optional(data, 'system_account', nameOrNull(accountId), null),
     websocketOrigins: rows(websocket, 'allowed_origins', text),
     meta: optional(jetstream, 'meta', metaFacts, null),
+    ...(remotes.length > 0 && { remotes }),
     totalConnections: optional(data, 'total_connections', counter, 0),
     slowLinks: optional(data, 'slow_consumer_stats', slowLinks, null),
     stalledClients: optional(data, 'stalled_clients', counter, null),
@@ -69,6 +71,14 @@ export const varzReply = systemFamily<VarzReply>('VARZ', (data, server) => {
     ]),
   };
 });
+
+function leafRemote(value: unknown): NonNullable<VarzReply['remotes']>[number] {
+  const remote = fields(value);
+  return {
+    account: accountId(optional(remote, 'local_account', textOrNull, null) ?? '$G'),
+    addresses: rows(remote, 'urls', text),
+  };
+}
 
 function slowLinks(value: unknown): VarzReply['slowLinks'] {
   const of = (kind: string) => optional(fields(value), kind, counter, 0);

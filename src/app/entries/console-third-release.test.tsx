@@ -4,6 +4,7 @@ import { Blob as NodeBlob } from 'node:buffer';
 import { readdirSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
+import { confineStorage } from '../../lib/storage';
 import { brokenFields } from '../../testing/compatibility';
 import { openConsole, pass, until } from '../../testing/console';
 import { addStream, generateCluster } from '../../testing/scripted-server/cluster';
@@ -20,6 +21,8 @@ import { writing } from './flows';
 const code = { flows: writing.flows, commands: () => Promise.resolve(createCommands) };
 
 it('the preferences of the third release still apply', () => {
+  // Modules remember the preferences that earlier tests of this process have read, until the holder changes.
+  confineStorage(null)();
   for (const [key, value] of Object.entries(stored)) localStorage.setItem(key, value);
   onTestFinished(() => {
     localStorage.clear();

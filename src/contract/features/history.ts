@@ -3,6 +3,7 @@ import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-cover
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import type { FailedMessage } from '../../domain/actions/audit/failed-message';
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
+import type { CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
 import type { FindingRecord } from '../../domain/cluster/diagnosis/finding-record';
 import type { IncidentRecord } from '../../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../../domain/cluster/lag/lag-model';
@@ -40,6 +41,8 @@ export const historyContract = {
   'watch:consumerList': topic<ConsumerRow>(ofAccount('viewer', 'read')),
   /** At most one row: of the consumer in the filter, or else of its stream. */
   'watch:balances': topic<MessageBalance>(ofAccount('viewer', 'read')),
+  /** The mirrors and sources into and out of the stream in the filter, or else all. */
+  'watch:copies': topic<CopyBalance>(ofAccount('viewer', 'read')),
   /** One row. Watching it adds no poll. */
   'watch:consumersBehind': topic<ConsumersBehind>(ofAccount('wall', 'read')),
 };

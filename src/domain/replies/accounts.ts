@@ -83,3 +83,13 @@ export interface SubjectMapping {
 
 /** An account without an entry could not be read. */
 export type AccountMappings = readonly { readonly account: AccountId; readonly mappings: readonly SubjectMapping[] }[];
+
+/** A service that an account imports from another. */
+export interface ServiceImport {
+  /** The exporting account. */
+  readonly account: AccountId;
+  /** In the exporting account. */
+  readonly subject: string;
+  /** In the importing account. */
+  readonly local: string;
+}

@@ -138,6 +138,8 @@ export interface SourceFacts {
   readonly error: string | null;
   /** The API prefix of the upstream's account or domain; omitted if it is local. */
   readonly external?: string;
+  /** The upstream's sequence of the last message that a source has stored. Reported from 2.15 on. */
+  readonly sequence?: Count;
 }
 
 export interface ReportedConsumer {

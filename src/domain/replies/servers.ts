@@ -33,6 +33,8 @@ export interface VarzReply {
   readonly systemAccount: AccountId | null;
   readonly websocketOrigins: readonly string[];
   readonly meta: MetaFacts | null;
+  /** The leaf node connections that it is configured to make. The addresses have no credentials. */
+  readonly remotes?: readonly { readonly account: AccountId; readonly addresses: readonly string[] }[];
   /** Client connections since the start. */
   readonly totalConnections: Count;
   /** How often a route, gateway or leaf node connection was a slow consumer; 2.10+. */

@@ -34,6 +34,7 @@ const inTurn: readonly TopicName[] = [
   'lag',
   'consumers',
   'balances',
+  'copies',
   'lagHistory',
   'streams',
   'consumerList',

@@ -5,7 +5,7 @@ import { domainName } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
 import { blockKey } from '../../domain/cluster/inventory/inventory';
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import { deploymentName } from '../../domain/cluster/model/deployment-name';
+import { deploymentName, serversOfLargestDomain } from '../../domain/cluster/model/deployment-name';
 import type { Observation } from '../../domain/replies/observation';
 import type { ConnectProblem } from '../../domain/session/access/errors';
 import type { Identity } from '../../domain/session/access/identity';
@@ -134,8 +134,8 @@ export class EngineSession {
     const { host } = this;
     const first = host.model;
     invariant(first !== null, 'a session that has signed in has a model');
-    // Not earlier, or servers that have not responded yet would be left out. The name is now fixed for the session.
-    this.#name = deploymentName(first.servers.values()) ?? '';
+    // Not earlier, or servers that have not responded yet would be left out.
+    const storedName = deploymentName(serversOfLargestDomain(first.servers.values())) ?? '';
     const { engine, tenancy } = this.#deps;
     const clusters = new ScopedClusters(engine.clusters, {
       scope: tenancy && blockKey(tenancy.api?.account.domain ?? domainName(''), tenancy.account.id),
@@ -146,7 +146,7 @@ export class EngineSession {
       ...this.#deps,
       engine: { ...engine, clusters },
       since,
-      shared: clusterKey(this.#name),
+      shared: clusterKey(storedName),
       recall: (inventory) => host.recall(inventory),
       onChange: () => {
         this.#deps.onStatus();
@@ -158,7 +158,7 @@ export class EngineSession {
       ...this.#deps,
       clock: this.#deps.engine.clock,
       since,
-      clusterName: this.#name,
+      clusterName: storedName,
       collector: this.#collector,
       recording: this.#recording,
       host,
@@ -186,8 +186,9 @@ export class EngineSession {
     this.storage.see(model);
     for (const module of all) module.poll?.(this.#watches);
     const tenant = this.#deps.tenancy?.account.id;
-    const name = this.#name || (deploymentName(model.servers.values()) ?? '');
-    const row = clusterRow(model, name, this.storage.store, problemsIn(all), this.#view?.cluster ?? null, tenant);
+    // Once known, the name is fixed for the session.
+    this.#name ||= deploymentName(model.servers.values()) ?? '';
+    const row = clusterRow(model, this.#name, this.storage.store, problemsIn(all), this.#view?.cluster ?? null, tenant);
     this.#view = viewOf(model, row, all);
     this.#deps.onView(this.#view);
   }

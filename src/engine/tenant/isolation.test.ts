@@ -77,6 +77,7 @@ const isTrend: Record<TopicName, boolean> = {
   readiness: false,
   findingRecords: false,
   balances: false,
+  copies: false,
   intents: false,
   ...{ failedMessages: false, incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
   stopGrant: false,

@@ -1,5 +1,6 @@
 import { clsx } from 'clsx';
 import { useId } from 'react';
+import { isStandalone } from '../../domain/actions/maintenance/blockers';
 import { maintenanceModes, type MaintenanceMode } from '../../domain/actions/maintenance/maintenance';
 import { newHomes } from '../../domain/actions/maintenance/replacement';
 import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
@@ -103,7 +104,7 @@ function OtherMutes({ name, state }: { readonly name: ServerName | null; readonl
 /** Says before the first step what would block a later one. */
 function MissingServer({
   cluster,
-  server: { name },
+  server: { name, domain },
 }: {
   readonly cluster: EvacuationCluster;
   readonly server: ServerModel;
@@ -112,7 +113,8 @@ function MissingServer({
   const held = cluster.streams.filter((one) => !isChanging(one) && peersOf(one).includes(name));
   const { homeless } = newHomes(cluster, cluster.link === 'live' ? held : [], name);
   return (
-    homeless.length > 0 && (
+    homeless.length > 0 &&
+    !isStandalone(cluster, domain) && (
       <Notice tone="warn" title={t('replace:add.title')}>
         <AddServer homeless={homeless} />
       </Notice>

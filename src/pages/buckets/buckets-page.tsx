@@ -22,6 +22,7 @@ import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
 import { AccountFilter } from '../../widgets/account-filter';
 import { streamAttributes } from '../../widgets/data-attributes';
+import { MoreLoading } from '../../widgets/more-loading';
 import { PartialChip } from '../../widgets/partial-chip';
 import { streamTone } from '../../widgets/stream-columns';
 import { bucketColumns, bucketName } from './bucket-columns';
@@ -63,8 +64,8 @@ export function BucketsPage({ kind }: { readonly kind: BucketKind }) {
             {buckets.length > 0 || !isReading
               ? t(`bucket-list:${kind}.count`, { count: buckets.length })
               : t('model:loading')}
-          </span>{' '}
-          <PartialChip cluster={cluster} of={['placement']} />
+          </span>
+          {buckets.length > 0 && isReading && <MoreLoading />} <PartialChip cluster={cluster} of={['placement']} />
         </>
       }
       actions={

@@ -19,6 +19,7 @@ import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
 import { useSteps } from '../../ui/use-steps';
 import { AccountFilter } from '../../widgets/account-filter';
+import { MoreLoading } from '../../widgets/more-loading';
 import { PartialChip } from '../../widgets/partial-chip';
 import { OmittedConsumers, PeriodChip } from '../../widgets/poll-coverage';
 import {
@@ -73,6 +74,7 @@ export function ConsumersPage() {
           ) : (
             omitted === 0 && t('model:loading')
           )}
+          {reading === null && isReading && consumers.rows.length > 0 && <MoreLoading />}
           {reading !== null && (
             <Chip tone="unknown" className="normal-case">
               {t('model:reading.consumers', { read: reading.read, of: reading.of })}

@@ -3,8 +3,9 @@ import type { ReactNode } from 'react';
 import type { ConsumerName, StreamKey } from '../../domain/base/ids';
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
 import type { Bounds } from '../../domain/cluster/balance/bounds';
+import { keyOfHeld, type Loss } from '../../domain/cluster/losses/loss';
 import { useStaleness } from '../../state/engine/use-engine-state';
-import { useRow } from '../../state/engine/use-topic';
+import { useRow, useRows } from '../../state/engine/use-topic';
 import { formatMoment, joinSentences } from '../../text/locale';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
@@ -23,6 +24,7 @@ interface BalancePanelProps {
 export function BalancePanel({ isReported = true, ...filter }: BalancePanelProps) {
   const { t } = useTranslation();
   const balance = useRow('balances', filter);
+  const losses = useRows('losses').rows.filter(({ held }) => keyOfHeld(held) === filter.stream);
   return (
     <Panel
       title={t('balance:title')}
@@ -37,16 +39,22 @@ export function BalancePanel({ isReported = true, ...filter }: BalancePanelProps
       {balance === null ? (
         <p className="text-text-2">{t('balance:unknown')}</p>
       ) : (
-        <Balance balance={balance} isReported={isReported} />
+        <Balance balance={balance} isReported={isReported} losses={losses} />
       )}
     </Panel>
   );
 }
 
-function Balance({ balance, isReported }: { readonly balance: MessageBalance; readonly isReported: boolean }) {
+interface BalanceProps {
+  readonly balance: MessageBalance;
+  readonly isReported: boolean;
+  readonly losses: readonly Loss[];
+}
+
+function Balance({ balance, isReported, losses }: BalanceProps) {
   const { t } = useTranslation();
   const isStale = useStaleness() !== null;
-  const { tone, text } = balanceHeadline(t, balance, isReported);
+  const { tone, text } = balanceHeadline(t, balance, isReported, losses);
   const stream = balance.kind === 'stream' ? balance : null;
   const sum = (bounds: Bounds) => (stream?.isPartial === true ? { ...bounds, most: Infinity } : bounds);
   return (
@@ -65,6 +73,8 @@ function Balance({ balance, isReported }: { readonly balance: MessageBalance; re
           ))}
           <TroubleLine name="failed" bounds={sum(balance.failed)} />
           <TroubleLine name="removedUnread" bounds={sum(balance.removedUnread)} />
+          {stream?.notCopied && <TroubleLine name="notCopied" bounds={stream.notCopied} />}
+          {stream?.skipped && <TroubleLine name="skipped" bounds={stream.skipped} />}
           {stream?.discarded && <TroubleLine name="discarded" bounds={stream.discarded} />}
         </Column>
         <Column title={t('balance:latest')}>

@@ -1,5 +1,6 @@
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
 import type { Bounds } from '../../domain/cluster/balance/bounds';
+import type { Loss } from '../../domain/cluster/losses/loss';
 import { formatNumber } from '../../text/locale';
 import type { Tone } from '../../ui/tone';
 import type { Translate } from '../../ui/translate';
@@ -11,7 +12,7 @@ export function boundsText(t: Translate, { least, most }: Bounds): string {
 }
 
 /** Worst first. */
-const troubles = ['removedUnread', 'discarded', 'unreachable', 'failed', 'unheld'] as const;
+const troubles = ['removedUnread', 'notCopied', 'skipped', 'discarded', 'unreachable', 'failed', 'unheld'] as const;
 export type BalanceTrouble = (typeof troubles)[number];
 
 /** The answer in one sentence. Whether somebody must act is for the findings to say. */
@@ -19,7 +20,11 @@ export function balanceHeadline(
   t: Translate,
   balance: MessageBalance,
   isReported: boolean,
+  /** The open losses of its stream. */
+  losses: readonly Pick<Loss, 'messages'>[] = [],
 ): { readonly tone: Tone; readonly text: string } {
+  const lost = losses.reduce((sum, { messages }) => sum + messages, 0);
+  if (lost > 0) return { tone: 'crit', text: t('balance:lost', { count: lost }) };
   if (balance.kind === 'consumer' && balance.ahead > 0)
     return { tone: 'crit', text: t('balance:ahead', { count: balance.ahead }) };
   if (balance.kind === 'stream' && ['full', 'subjectFull', 'noStorage', 'noLeader'].includes(balance.writes))
@@ -31,6 +36,9 @@ export function balanceHeadline(
   }
   if (!isReported || (balance.kind === 'stream' && balance.writes === 'unknown'))
     return { tone: 'unknown', text: t('balance:unknown') };
+  if (balance.kind === 'stream' && balance.isCopyStopped) return { tone: 'warn', text: t('balance:copyStopped') };
+  if (counts.notCopied?.most === Infinity || counts.skipped?.most === Infinity)
+    return { tone: 'unknown', text: t('balance:uncounted') };
   if (balance.kind === 'stream' && balance.isPartial) return { tone: 'unknown', text: t('balance:partial') };
   return balance.asOf === balance.since
     ? { tone: 'unknown', text: t('balance:starting') }

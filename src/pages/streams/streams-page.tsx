@@ -25,6 +25,7 @@ import { Notice } from '../../ui/notice';
 import { Page } from '../../ui/page';
 import { useTranslation } from '../../ui/translate';
 import { AccountFilter } from '../../widgets/account-filter';
+import { MoreLoading } from '../../widgets/more-loading';
 import { PartialChip } from '../../widgets/partial-chip';
 import { PeriodChip } from '../../widgets/poll-coverage';
 import { streamFilterText, StreamTable } from '../../widgets/stream-table';
@@ -82,6 +83,7 @@ export function StreamsPage() {
       lead={
         <>
           <span>{streams.loaded ? t('streams:count', { count: streams.rows.length }) : t('model:loading')}</span>
+          {streams.loaded && isReading && <MoreLoading />}
           {hasExpected && (
             <>
               {' · '}

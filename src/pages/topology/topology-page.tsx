@@ -20,17 +20,22 @@ import { ZonePicks } from '../../widgets/failure-impact/zone-picks';
 import { TopologyGraph } from '../../widgets/topology/graph';
 import { encodeLinkParam } from '../../widgets/topology/link-text';
 import { TopologyMatrix } from '../../widgets/topology/matrix';
+import { FlowsView } from './flows-view';
 import { LinkList } from './link-list';
 import { SidePanel } from './side-panel';
 import { TopologyStats } from './topology-stats';
 
 const long = v.fallback(v.pipe(v.string(), v.maxLength(8_000)), '');
-const views = ['graph', 'matrix'] as const;
+const views = ['graph', 'matrix', 'flows'] as const;
 
-/** `servers`: the selected servers, in the failure impact page's format. `link`: the link whose details are shown. */
+/**
+ * `servers`: the selected servers, in the failure impact page's format. `link`: the link whose details are shown.
+ * `sites`: the pair of sites whose flows are listed.
+ */
 export const search = v.object({
   servers: long,
   link: long,
+  sites: long,
   view: searchChoice(views),
   filter: searchText(''),
   kind: searchChoice(['', 'route', 'gateway', 'leaf']),
@@ -40,22 +45,39 @@ export const search = v.object({
 
 export type TopologySearch = v.InferOutput<typeof search>;
 
-/** Shows how the servers are connected, as a graph and a table. */
+/** Shows how the servers are connected, or how streams copy from each other. */
 export function TopologyPage() {
+  const { t } = useTranslation();
+  const [values, set] = usePageSearch(search);
+  const isFlows = values.view === 'flows';
+  return (
+    <Page title={t('topology:title')} lead={t(isFlows ? 'copies:lead' : 'topology:lead')}>
+      <div>
+        <Segmented
+          label={t('topology:subject')}
+          current={isFlows ? 'flows' : 'graph'}
+          options={[
+            { id: 'graph', label: t('topology:drawing') },
+            { id: 'flows', label: t('shell:nav.flows') },
+          ]}
+          onChoose={(view) => set({ view, filter: '', sort: '' })}
+        />
+      </div>
+      {isFlows ? <FlowsView values={values} set={set} /> : <ServersView />}
+    </Page>
+  );
+}
+
+function ServersView() {
   const { t } = useTranslation();
   const topology = useTopology();
   const asked = useCluster()?.rounds.some(({ request }) => request === 'routes') ?? false;
   const hasReports = topology?.servers.some(({ asOf }) => asOf !== null) ?? false;
+  if (topology === null || (!hasReports && !asked)) return <Skeleton label={t('model:loading')} lines={10} />;
   return (
-    <Page title={t('topology:title')} lead={t('topology:lead')}>
-      {topology === null || (!hasReports && !asked) ? (
-        <Skeleton label={t('model:loading')} lines={10} />
-      ) : (
-        <Deferred>
-          <Topology topology={topology} told={hasReports} />
-        </Deferred>
-      )}
-    </Page>
+    <Deferred>
+      <Topology topology={topology} told={hasReports} />
+    </Deferred>
   );
 }
 

@@ -2,6 +2,7 @@ import type { HealthMark as MarkValue } from '../../domain/cluster/model/cluster
 import { worstMark } from '../../domain/cluster/model/marks';
 import { isUp, linkTallyOf, type LinkTally } from '../../domain/cluster/topology/tally';
 import type { LinkKind, TopologyModel } from '../../domain/cluster/topology/topology-model';
+import { useRows } from '../../state/engine/use-topic';
 import { formatCount } from '../../text/format';
 import { literal } from '../../text/literal';
 import { formatList, joinSentences } from '../../text/locale';
@@ -46,14 +47,17 @@ export function TopologyStats({ topology }: { readonly topology: TopologyModel }
 function Headline({ topology, tally }: { readonly topology: TopologyModel; readonly tally: LinkTally }) {
   const { t } = useTranslation();
   const { servers, links } = topology;
-  const mark: MarkValue = worstMark(
-    [...links, ...servers.filter(({ presence }) => presence !== null)].map((one) => one.mark),
-    'unknown',
-  );
+  // A remote that has never connected is no link in the drawing. Only the rules know the servers' configuration.
+  const withoutHub = useRows('incidents')
+    .rows.flatMap(({ findings }) => findings)
+    .filter(({ code, phase }) => code === 'leafRemoteDown' && phase === 'open').length;
+  const marks = [...links, ...servers.filter(({ presence }) => presence !== null)].map((one) => one.mark);
+  const mark: MarkValue = worstMark(withoutHub > 0 ? [...marks, 'warn'] : marks, 'unknown');
   const { missing, oneWay, ended } = tally.states;
   const unknown = links.filter((link) => !isUp(link) && !['missing', 'oneWay', 'ended'].includes(link.state)).length;
   const parts = [
     missing > 0 && t('topology:headline.missing', { count: missing }),
+    withoutHub > 0 && t('topology:headline.withoutHub', { count: withoutHub }),
     ended > 0 && t('topology:headline.ended', { count: ended }),
     oneWay > 0 && t('topology:headline.oneWay', { count: oneWay }),
     tally.outliers > 0 && t('topology:headline.slow', { count: tally.outliers }),
@@ -73,11 +77,9 @@ function Headline({ topology, tally }: { readonly topology: TopologyModel; reado
     <div data-testid="topology-headline" data-state={mark} data-missing={missing} data-one-way={oneWay}>
       <p className={`type-lead flex items-baseline gap-2 ${mark === 'ok' ? '' : toneText[mark]}`}>
         <Mark tone={mark} label={t(`model:mark.${mark}`)} />
-        {links.length === 0
-          ? t('topology:headline.alone')
-          : parts.length === 0
-            ? t('topology:headline.allUp')
-            : joinSentences(parts)}
+        {parts.length > 0
+          ? joinSentences(parts)
+          : t(links.length === 0 ? 'topology:headline.alone' : 'topology:headline.allUp')}
       </p>
       {notResponding.length > 0 && (
         <p className="text-text-2">{t('topology:notResponding', valuesOf(notResponding))}</p>

@@ -9,7 +9,7 @@ import type { ConsumerModel, Presence, ServerModel, StreamModel } from '../../do
 import { isInLameDuck, isLate, isNotResponding, isResponding } from '../../domain/cluster/model/presence';
 import { describeFinding } from '../../text/findings/finding-text';
 import type { Translate } from '../../text/translator';
-import { streamStates } from '../metrics/metrics';
+import { streamStateOf } from '../metrics/metrics';
 import { isoTime } from '../webhook/message';
 import type { consumerBody, GateBody, IncidentBody, serverBody, streamBody } from './schemas';
 
@@ -49,7 +49,7 @@ export function streamJson(stream: StreamModel): v.InferOutput<typeof streamBody
     domain,
     account,
     name,
-    state: health === 'unknown' ? null : streamStates[health],
+    state: health === 'unknown' ? null : streamStateOf(stream),
     ...groupJson(stream),
     configuredReplicas: stream.configuredReplicas,
     messages: countOf(state?.messages),

@@ -3,6 +3,8 @@ import { advanceIncidents } from '../../domain/cluster/diagnosis/incident-board'
 import { clusterRow } from '../../engine/session/cluster-row';
 import { aCluster, at } from '../../testing/builders';
 import { Watch } from '../../testing/rule-table';
+import { link, work } from '../../testing/work-states';
+import { streamJson } from '../api/rows';
 import { metricsOf, renderMetrics } from './metrics';
 
 const three = aCluster().withServers('n1', 'n2', 'n3').withStream('ORDERS', ['n1', 'n2', 'n3']);
@@ -40,6 +42,16 @@ describe('the metrics', () => {
     expect(samplesOf(new Watch().keep(cluster, 20_000))).toContain(
       `conclave_servers{state="not_responding"} ${missing}`,
     );
+  });
+
+  it('count a stream in the state that its page and the API show', () => {
+    const failing = { config: { mirrorOf: 'UP' }, mirror: link({ error: 'stream not found' }) };
+    const full = { config: { discard: 'new', maxMessages: 100 } } as const;
+    const watch = new Watch().keep(work({ S: failing, UP: full }), 10_000);
+    expect(samplesOf(watch)).toEqual(
+      expect.arrayContaining(['conclave_streams{state="stalled"} 1', 'conclave_streams{state="full"} 1']),
+    );
+    expect([...watch.replay.model.streams.values()].map((one) => streamJson(one).state)).toEqual(['stalled', 'full']);
   });
 
   it('count a late server as up', () => {

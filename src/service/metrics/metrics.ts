@@ -1,7 +1,7 @@
 import type { LocalMs } from '../../domain/base/time';
 import { isIntended, isProblem, leadFinding, type Incident } from '../../domain/cluster/diagnosis/incident';
-import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
-import type { StreamHealth } from '../../domain/cluster/model/health';
+import type { ClusterModel, StreamModel } from '../../domain/cluster/model/cluster-model';
+import { conditionOf, type Condition } from '../../domain/cluster/model/health';
 import { isInLameDuck, isResponding } from '../../domain/cluster/model/presence';
 import { countUnnamedServers } from '../../domain/cluster/model/unnamed-servers';
 import type { Situation } from '../webhook/announcer';
@@ -37,7 +37,7 @@ export interface Metric {
   readonly samples: readonly Sample[];
 }
 
-export const streamStates: Readonly<Record<StreamHealth, string>> = {
+export const streamStates: Readonly<Record<Exclude<Condition, 'sealed'>, string>> = {
   healthy: 'healthy',
   catchingUp: 'catching_up',
   reduced: 'degraded',
@@ -46,7 +46,15 @@ export const streamStates: Readonly<Record<StreamHealth, string>> = {
   noQuorum: 'no_quorum',
   unreachable: 'unavailable',
   unknown: 'unknown',
+  full: 'full',
+  stalled: 'stalled',
 };
+
+/** The state that the pages show. A sealed stream is as it is meant to be, and so counts as healthy. */
+export function streamStateOf(stream: StreamModel): string {
+  const condition = conditionOf(stream);
+  return streamStates[condition === 'sealed' ? 'healthy' : condition];
+}
 
 /** In the Prometheus text format. */
 export function renderMetrics(clusters: readonly ClusterMetrics[]): string {
@@ -98,9 +106,7 @@ function clusterMetrics({ link, servers, metas, streams, summary }: ClusterModel
   });
   const unnamed = { not_responding: countUnnamedServers({ link, metas }) };
   const states =
-    summary.reading === null && summary.listing?.isListed !== false
-      ? [...streams.values()].map(({ health }) => streamStates[health])
-      : null;
+    summary.reading === null && summary.listing?.isListed !== false ? [...streams.values()].map(streamStateOf) : null;
   return [
     metric(
       'servers',

@@ -15,6 +15,8 @@ export interface ScriptedNode {
   tags?: readonly string[];
   /** Set if the server is in a different cluster from the rest. */
   cluster?: string;
+  /** Makes it a leaf node with this JetStream domain, which is in no meta group. */
+  domain?: string;
   /** When its configuration was loaded, as Unix time in milliseconds. Default: its start time. */
   loaded?: number;
   clients?: readonly ScriptedClient[];
@@ -64,6 +66,8 @@ export interface ScriptedStream {
   /** The configured replica count. Default: the actual number of replicas. */
   replicas?: number;
   readonly description?: string;
+  /** Its upstreams as it reports them, using the API's field names. */
+  sources?: readonly Readonly<Record<string, unknown>>[];
   /** The reason the stream is offline. Its servers then report only its name. */
   offline?: string;
 }

@@ -24,6 +24,7 @@ export function serverInfo(cluster: ScriptedCluster, node: ScriptedNode) {
     id: node.id,
     cluster: node.cluster ?? cluster.name,
     ...(node.tags === undefined ? {} : { tags: node.tags }),
+    ...(node.domain === undefined ? {} : { domain: node.domain }),
     ver: cluster.version,
     jetstream: cluster.jetstream,
     flags: 7,
@@ -105,6 +106,7 @@ export function time(ms: number): string {
 }
 
 function metaOf(cluster: ScriptedCluster, node: ScriptedNode, withPeers: boolean) {
+  if (node.domain !== undefined) return undefined;
   const isLeader = cluster.metaLeader === node.name;
   const others = cluster.metaMembers.filter((name) => name !== node.name);
   return {
@@ -184,6 +186,7 @@ function streamDetail(
     created: time(stream.created ?? 1_700_000_000_000),
     cluster: groupOf(stream, cluster, node),
     ...(options.config ? { config: streamConfig(stream) } : {}),
+    ...(stream.sources && { sources: stream.sources }),
     state: {
       messages: lastSeq,
       bytes: lastSeq * 10,

@@ -11,6 +11,7 @@ import client from './en/client';
 import clients from './en/clients';
 import consumer from './en/consumer';
 import balance from './en/balance';
+import copies from './en/copies';
 import refusals from './en/refusals';
 import removal from './en/removal';
 import effects from './en/effects';
@@ -65,6 +66,7 @@ export const pageMessages = {
   consumer,
   effects,
   balance,
+  copies,
   refusals,
   removal,
   evacuate,

@@ -7,6 +7,7 @@ import type { FindingIntent } from '../../domain/cluster/diagnosis/intent';
 import { metaCodes } from '../../domain/cluster/diagnosis/meta/codes';
 import { replicaCodes } from '../../domain/cluster/diagnosis/replicas/codes';
 import { serverCodes } from '../../domain/cluster/diagnosis/servers/codes';
+import { isLossCode } from '../../domain/cluster/losses/loss';
 import { formatBytes, formatDuration, formatShare, unknownText } from '../format';
 import { literal, shorten } from '../literal';
 import { formatList, formatMoment, withLabel } from '../locale';
@@ -100,13 +101,11 @@ const knownFaultCodes = [
 ] as const;
 
 function messageOf({ code, values }: Pick<Finding, 'code' | 'values'>, part: keyof FindingText): MessageKey {
+  const variant = part === 'evidence' ? specialEvidence({ code, values }) : null;
+  if (variant !== null) return variant;
   if ((code === 'storageFull' || code === 'memoryStoreFull') && 'isRejecting' in values && part === 'title')
     return `findings-servers:${code}.rejecting`;
-  if (part === 'evidence' && 'verifiedAt' in values) return 'verify:evidence';
-  if (part === 'evidence' && code === 'lostInMove' && 'consumers' in values)
-    return `findings-replicas:lostInMove.${'messages' in values && values['messages'] === 0 ? 'onlyConsumers' : 'consumers'}`;
-  if (part === 'evidence' && (code === 'metaNoQuorum' || code === 'metaOneShort') && isEmptyList(values['servers']))
-    return 'findings-meta:missingUnnamed';
+  if (isLossCode(code) && 'storage' in values && part !== 'title') return `findings-replicas:inMemory.${part}`;
   if (isIn(knownFaultCodes, code))
     return part === 'title' || part === 'steps'
       ? `findings-servers:knownFault.${part}`
@@ -119,6 +118,22 @@ function messageOf({ code, values }: Pick<Finding, 'code' | 'values'>, part: key
   if (isIn(accountCodes, code)) return `findings-accounts:${code}.${part}`;
   if ('lost' in values && code !== 'consumerMissed') return `findings-work:provenLoss.${part}`;
   return `findings-work:${code}.${part}`;
+}
+
+/** For findings whose values allow a more exact sentence than their usual one. */
+function specialEvidence({ code, values }: Pick<Finding, 'code' | 'values'>): MessageKey | null {
+  if ('verifiedAt' in values) return 'verify:evidence';
+  if (code === 'lostInMove' && 'consumers' in values)
+    return `findings-replicas:lostInMove.${values['messages'] === 0 ? 'onlyConsumers' : 'consumers'}`;
+  if (code === 'streamsVanished' && 'accounts' in values) return 'findings-replicas:streamsVanished.accountOff';
+  if ((code === 'metaNoQuorum' || code === 'metaOneShort') && isEmptyList(values['servers']))
+    return 'findings-meta:missingUnnamed';
+  if (code === 'streamStalled' && 'waiting' in values)
+    return `findings-work:streamStalled.${isEmptyList(values['waiting']) ? 'uncounted' : 'inContact'}`;
+  if (code === 'upstreamMissing' && 'domain' in values) return 'findings-work:upstreamMissing.elsewhere';
+  if (code === 'upstreamDropsSoon' && !('left' in values)) return 'findings-work:upstreamDropsSoon.overdue';
+  if (code === 'replicasRemoved' && !('client' in values)) return 'findings-work:replicasRemoved.polled';
+  return null;
 }
 
 function isEmptyList(value: FindingValue | undefined): boolean {

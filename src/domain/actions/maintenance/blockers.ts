@@ -10,6 +10,7 @@ import type {
 } from '../../cluster/model/cluster-model';
 import { isLasting } from '../../cluster/model/consumer-plan';
 import { isInLameDuck, isInService, isLate } from '../../cluster/model/presence';
+import { runsJetStream } from '../../cluster/model/standalone-servers';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { readinessOf } from '../evacuation/plan';
 import { isChanging } from '../preconditions/group';
@@ -25,7 +26,13 @@ export interface BlockerOptions {
 /** Lists a domain's blockers. Call only while the connection is live; nothing is known otherwise. */
 export function blockersOf(cluster: EvacuationCluster, domain: DomainName, wanted: BlockerOptions): readonly Blocker[] {
   const meta = cluster.metas.find((one) => one.domain === domain);
+  if (isStandalone(cluster, domain)) return [{ kind: 'standalone' }];
   return [...metaBlockers(meta, wanted), ...streamBlockers(cluster, domain, wanted)];
+}
+
+export function isStandalone({ metas, servers }: EvacuationCluster, domain: DomainName): boolean {
+  const own = servers.filter((server) => server.domain === domain);
+  return !metas.some((meta) => meta.domain === domain) && own.some(runsJetStream);
 }
 
 export function metaBlockers(meta: MetaGroup | undefined, { complete }: BlockerOptions): readonly Blocker[] {

@@ -36,6 +36,8 @@ export const namedConsumer = ({ key, stream, name }: NamedConsumer): NamedConsum
 /** A condition that must be resolved before a server is touched. */
 export type Blocker =
   | { readonly kind: 'noMetaLeader' }
+  /** The server runs JetStream outside any cluster. */
+  | { readonly kind: 'standalone' }
   /** Someone else may stop a server at any moment. */
   | { readonly kind: 'granted'; readonly grant: StopGrant }
   /** The stored grant cannot be read, so someone may hold it. */
@@ -157,7 +159,7 @@ export interface RestartRow {
 
 /** Blockers that do not clear by themselves, or only when a server is started again. */
 const persistentBlockers: readonly Blocker['kind'][] = [
-  ...(['silent', 'leaving', 'ghosts', 'stopped'] as const),
+  ...(['silent', 'leaving', 'ghosts', 'stopped', 'standalone'] as const),
   ...(['granted', 'grantUnreadable', 'routes', 'finding'] as const),
 ];
 

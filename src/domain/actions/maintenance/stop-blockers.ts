@@ -24,7 +24,7 @@ import { isInService } from '../../cluster/model/presence';
 import type { Cut } from '../../cluster/model/usable-votes';
 import type { EvacuationCluster } from '../evacuation/evacuation';
 import { isChanging, type ReplicatedAsset } from '../preconditions/group';
-import { metaBlockers, predatesStart } from './blockers';
+import { isStandalone, metaBlockers, predatesStart } from './blockers';
 import { namedConsumer, namedStream, type Blocker } from './checklist';
 import { routeBlockers } from './route-blockers';
 import { unhealthyAmong } from './self-reported-health';
@@ -48,6 +48,7 @@ export interface GroupJudgement {
 
 export function judgeGroups(facts: StopScene, server: ServerModel): GroupJudgement {
   const { cluster } = facts;
+  if (isStandalone(cluster, server.domain)) return { blockers: [{ kind: 'standalone' }], remarks: [] };
   const meta = cluster.metas.find(({ domain }) => domain === server.domain);
   const others = cluster.servers.filter(
     ({ name, domain, presence }) => name !== server.name && domain === server.domain && isInService(presence),

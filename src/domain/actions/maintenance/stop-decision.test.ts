@@ -28,6 +28,11 @@ const kinds = (model: ClusterModel, name: string, facts: Partial<StopFacts> = {}
 const stopping = (model: ClusterModel, name: string, facts: Partial<StopFacts> = {}) =>
   decide(model, name, facts).stops.streams.map((stream) => stream.name);
 
+it('a standalone server is told that it is alone, and nothing about a meta group', () => {
+  const model = plain(aCluster().withServers('n1').withStream('S', ['n1'], config));
+  expect(kinds({ ...model, metas: new Map() }, 'n1')).toEqual(['standalone']);
+});
+
 describe('a missing route', () => {
   const model = assessedModel(three, { cuts: ['n2 n3'] });
 

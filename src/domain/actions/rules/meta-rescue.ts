@@ -45,7 +45,7 @@ export const metaRescue: Action<MetaRescueCommand> = {
       basis: { leader: null, members: survivors },
       effect: {
         kind: 'quorumLowers',
-        cluster: deploymentName(model.servers.values()) ?? '',
+        cluster: deploymentName([...model.servers.values()].filter(({ domain }) => domain === command.domain)) ?? '',
         survivors,
         missing,
         before: { of: meta?.quorum.of ?? 0, need: meta?.quorum.need ?? 0 },

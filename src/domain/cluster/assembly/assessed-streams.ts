@@ -1,22 +1,24 @@
 import { keepIdentity } from '../../base/equality';
 import type { Assessment } from '../model/assessment';
 import type { ReplicaModel, StreamModel } from '../model/cluster-model';
+import { conditionMark, conditionOf } from '../model/health';
 import { spareVotes } from '../model/usable-votes';
 import { streamVote } from '../model/votes';
 
 /** The last result for each row, so that an assessed row keeps its identity for as long as the plain one does. */
 const assessed = new WeakMap<StreamModel, StreamModel>();
 
-/** Marks the replicas that are damaged or cut off. Returns the same map if there are none. */
+/** Marks the replicas that are damaged or cut off, and the streams that are stalled. Returns the same map if there are none. */
 export function assessStreams<Key>(
   rows: ReadonlyMap<Key, StreamModel>,
   assessment: Assessment,
 ): ReadonlyMap<Key, StreamModel> {
   const hasCuts = [...assessment.servers.values()].some(({ cutOffFrom }) => cutOffFrom !== undefined);
-  if (!hasCuts && assessment.damage.size === 0) return rows;
+  if (!hasCuts && assessment.damage.size === 0 && !assessment.stalled?.size) return rows;
   let copy: Map<Key, StreamModel> | null = null;
   for (const [key, stream] of rows) {
-    const row = hasCuts || assessment.damage.has(stream.key) ? assessStream(stream, assessment) : stream;
+    const isAssessed = hasCuts || assessment.damage.has(stream.key) || assessment.stalled?.has(stream.key);
+    const row = isAssessed ? assessStream(stream, assessment) : stream;
     if (row !== stream) (copy ??= new Map(rows)).set(key, row);
   }
   return copy ?? rows;
@@ -24,8 +26,9 @@ export function assessStreams<Key>(
 
 function assessStream(stream: StreamModel, assessment: Assessment): StreamModel {
   const replicas = stream.replicas.map((replica) => assessReplica(replica, stream, assessment));
-  if (replicas.every((replica, at) => replica === stream.replicas[at])) return stream;
-  const marked = { ...stream, replicas };
+  const intake = stream.intake === 'open' && assessment.stalled?.has(stream.key) ? 'stalled' : stream.intake;
+  if (intake === stream.intake && replicas.every((replica, at) => replica === stream.replicas[at])) return stream;
+  const marked = { ...stream, replicas, intake, mark: conditionMark[conditionOf({ health: stream.health, intake })] };
   const vote = streamVote(marked);
   const spare = stream.spare && vote && Math.max(0, spareVotes(vote));
   const row = keepIdentity(assessed.get(stream), { ...marked, spare });

@@ -44,6 +44,7 @@ export function summarise(parts: SummaryInput, tally: StreamTally, rows: readonl
     electing,
     leaderless,
     underReplicated: tally.underReplicated,
+    ...stalledAmong(tally),
     consumers,
     nextLoss: rankServers(tally, ({ stops }) => stops).map(([server, stops]) => ({ server, stops })),
     metaNextLoss: metaNextLoss(parts),
@@ -114,4 +115,9 @@ function rankServers(
 
 function byName(a: { readonly server: ServerName }, b: { readonly server: ServerName }): number {
   return a.server < b.server ? -1 : 1;
+}
+
+function stalledAmong({ stalled }: StreamTally): Pick<Summary, 'stalled'> {
+  const [first] = stalled.map(({ accountName, name }) => `${accountName} / ${name}`).sort();
+  return first === undefined ? {} : { stalled: { count: stalled.length, first } };
 }

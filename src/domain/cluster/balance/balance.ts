@@ -43,6 +43,12 @@ export interface StreamBalance extends Flows {
   readonly discarded: Bounds | null;
   /** Now: stored in a work queue or interest stream, and waiting or outstanding for no consumer. */
   readonly unreachable: Bounds | null;
+  /** Removed from it before a mirror or source had copied them, once for each. `null`: no stream is known to copy it. */
+  readonly notCopied: Bounds | null;
+  /** Removed from its upstreams before it had copied them. `null`: it has none. */
+  readonly skipped: Bounds | null;
+  /** A mirror or source into it or out of it is not copying. */
+  readonly isCopyStopped: boolean;
   readonly writes: Writes;
 }
 

@@ -6,6 +6,7 @@ import type { ClusterModel, ConsumerModel, ConsumerSource, ConsumerSet, StreamMo
 import { consumersGone, noConsumers } from '../model/stream-consumers';
 import type { ConsumerBalance, StreamBalance } from './balance';
 import { ConsumerLedger } from './consumer-ledger';
+import { CopyBook } from './copies/copy-book';
 import { isUpstream } from './hidden-readers';
 import type { ConsumerReading, StreamReading } from './reading';
 import { StreamLedger } from './stream-ledger';
@@ -26,6 +27,7 @@ interface EnteredConsumers {
 export class BalanceBook {
   /** Changes whenever a balance may have. */
   version = 0;
+  readonly copies = new CopyBook();
   readonly #streams = new Map<StreamKey, StreamLedger>();
   readonly #consumers = new Map<ConsumerKey, ConsumerLedger>();
   readonly #awaiting = new WeakMap<ConsumerLedger, ConsumerReading>();
@@ -52,6 +54,7 @@ export class BalanceBook {
     for (const key of this.#streams.keys()) if (!model.streams.has(key)) this.#streams.delete(key);
     for (const key of this.#entered.keys()) if (!model.consumersByStream.has(key)) this.#forgetAllBut(key, noConsumers);
     for (const [stream, stamp] of reportedStreams(model)) this.#enterStream(stream, stamp);
+    this.copies.enter(model, this.#streams);
     for (const stream of model.streams.values()) {
       const ledger = this.#streams.get(stream.key);
       if (ledger === undefined) continue;
@@ -68,7 +71,7 @@ export class BalanceBook {
   /** `model`: a tenant's, which has less of the servers. */
   stream(key: StreamKey, model = this.#model): StreamBalance | null {
     const stream = model?.streams.get(key);
-    return (model && stream && this.#streams.get(key)?.balanceIn(model, stream)) ?? null;
+    return (model && stream && this.#streams.get(key)?.balanceIn(model, stream, this.copies.of(key, model))) ?? null;
   }
 
   consumer(key: ConsumerKey): ConsumerBalance | null {

@@ -3,7 +3,7 @@ import { deepEqual } from '../../base/equality';
 import type { LocalMs } from '../../base/time';
 import { clearlyLater, toLocalTime } from '../facts/stamp';
 import { floorOf } from '../model/consumer-floor';
-import { hasClient, longestWait } from '../model/consumer-plan';
+import { hasClient, isOfCopy, longestWait } from '../model/consumer-plan';
 import type { ConsumerBalance } from './balance';
 import { between, exactly, excess, less, none, plus, type Bounds } from './bounds';
 import {
@@ -16,7 +16,7 @@ import {
   mostTakenAfter,
 } from './flows';
 import { wasOvertaken } from './overtaken';
-import { deliveriesBetween, type ConsumerReading, type StreamReading } from './reading';
+import { deliveriesBetween, passedBetween, type ConsumerReading, type StreamReading } from './reading';
 import { removingSetting, type RemovingSetting } from './removal';
 import { extendSpell, type LossSpell } from './spell';
 import { proveUnread, startProof, type UnreadProof } from './unread';
@@ -38,6 +38,8 @@ export class ConsumerLedger {
   /** The first reading from its present leader, if it had another. */
   electedAt: LocalMs | null = null;
   ahead = 0;
+  /** Of its unprocessed messages, those that it cannot finish by the next reading at its present pace. */
+  standing: number;
   readonly since: LocalMs;
   readonly #outstandingAtFirst: number;
   #accepted = none;
@@ -57,6 +59,7 @@ export class ConsumerLedger {
     const { row, stamp, outstanding } = latest;
     this.since = stamp.at;
     this.#outstandingAtFirst = outstanding;
+    this.standing = hasClient(row) ? 0 : latest.pending;
     this.#proof = startProof(latest);
     this.#givenUpBefore = approximate(row.redelivered);
     this.#deliveredAt = lastDeliveryAt(latest);
@@ -74,8 +77,12 @@ export class ConsumerLedger {
     const before = this.latest;
     const setting = removingSetting(before.stream, now.streamAfter, floorOf(before.row) ?? 0);
     this.#setting = setting ?? (before.pending > 0 ? this.#setting : null);
-    const { count: unread, proof } = proveUnread(this.#proof, before, now);
-    const removedUnread = between(unread, mostTakenAfter(before, now, before.row.delivered.streamSeq));
+    const mayBeReset = isOfCopy(now.config) && passedBetween(before, now) > 0;
+    const { count: unread, proof } = mayBeReset
+      ? { count: 0, proof: startProof(now) }
+      : proveUnread(this.#proof, before, now);
+    const taken = between(unread, mostTakenAfter(before, now, before.row.delivered.streamSeq));
+    const removedUnread = plus(taken, this.#emptiedBetween(before, now));
     const delivered = firstDeliveries(before, now, removedUnread);
     // Nobody held them, so nobody can have acknowledged them.
     const isAbandoned = this.#unheld.least > 0 && setting !== null && deliveriesBetween(before, now) === 0;
@@ -101,6 +108,7 @@ export class ConsumerLedger {
       between(Math.max(expired, givenUp, overtaken), mostFailed(before, now, delivered)),
     );
     this.#proof = proof;
+    this.standing = excess(Math.min(before.pending, now.pending), 3 * deliveriesBetween(before, now));
     const { lastActive } = now.row.delivered;
     if (lastActive !== null || deliveriesBetween(before, now) > 0) this.#deliveredAt = lastDeliveryAt(now);
     this.#unheld = this.#unheldAt(now);
@@ -144,6 +152,13 @@ export class ConsumerLedger {
       unheld: this.#unheld,
       ahead: this.ahead,
     };
+  }
+
+  /** A restart empties a stream that is in the memory of one server. The loss has a finding of its own. */
+  #emptiedBetween(before: ConsumerReading, { stream: { config, state } }: ConsumerReading): Bounds {
+    const isEmptied =
+      config.storage === 'memory' && config.replicas === 1 && state.lastSeq < before.stream.state.lastSeq;
+    return isEmptied ? between(this.standing, Infinity) : none;
   }
 
   /** A waiting client gets an overdue message again at once. */

@@ -29,7 +29,7 @@ const lateShare = 0.25;
 
 /**
  * A work queue or interest stream should hold what its consumers still need, and remove what they have finished with.
- * This finds the messages for which that does not add up.
+ * This finds the messages for which that does not add up. `docs/internals/balance.md` has the equations.
  */
 export class Reach {
   /** `null`: unknown. */
@@ -93,11 +93,14 @@ export class Reach {
     const isFirstPassed =
       isFirstStuck && state.messages > least && now.consumers.every(({ latest }) => hasPassed(latest, state.firstSeq));
     // Only these were stored whenever a consumer was read.
-    const stayed = now.consumers.reduce(
+    const storedThroughout = now.consumers.reduce(
       (count, { latest }) => Math.min(count, excess(state.messages, removedBetween(now.stream, latest.streamAfter))),
       isLeaderAhead ? ofLeader : approximate(state.messages),
     );
-    const stored = Math.max(excess(stayed, now.needed + Math.ceil(rate * removalDelay)), isFirstPassed ? 1 : 0);
+    const stored = Math.max(
+      excess(storedThroughout, now.needed + Math.ceil(rate * removalDelay)),
+      isFirstPassed ? 1 : 0,
+    );
     const arrived = now.consumers.reduce(
       (count, { latest }) => Math.max(count, acceptedBetween(now.stream, latest.streamAfter)),
       0,
@@ -121,16 +124,16 @@ export class Reach {
     const finished = now.finished - before.finished;
     // The stream and its consumers are read apart, so what they finish meanwhile may be in one count and not in the other.
     const isQuiet = !keepsAll && consumers.every(({ latest }) => isSettled(latest, now.stream));
-    const unsure = Math.ceil(Math.abs(finished) * (isQuiet ? lateShare : 1));
+    const readApart = Math.ceil(Math.abs(finished) * (isQuiet ? lateShare : 1));
     // Negative if this round has met a replica that is behind.
     const gone = approximate(subtract(goneFrom(now.stream), goneFrom(before.stream)));
     const explained = finished - (keepsAll ? 0 : keptAfterFailing(before, now));
-    const carried = isSameSet && this.#surplus !== null ? this.#surplus + gone - explained : -Infinity;
-    const surplus = Math.max(carried, -unsure - this.#mostToBeRemoved(now));
+    const surplusSoFar = isSameSet && this.#surplus !== null ? this.#surplus + gone - explained : -Infinity;
+    const surplus = Math.max(surplusSoFar, -readApart - this.#mostToBeRemoved(now));
     // A leader counts a delivery as outstanding before its replicated position includes it.
-    const early =
+    const notReplicated =
       now.stream.config.replicas > 1 ? consumers.reduce((sum, { latest }) => sum + latest.outstanding, 0) : 0;
-    const proven = Math.max(0, surplus - unsure - early);
+    const proven = Math.max(0, surplus - readApart - notReplicated);
     this.#surplus = isSameSet ? surplus - proven : null;
     // Older servers remove a message that is given up from an interest stream.
     const mayGiveUp = consumers.some(({ latest }) => hasMaxDeliver(latest.config));

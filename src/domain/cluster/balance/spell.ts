@@ -5,9 +5,9 @@ import type { RemovingSetting } from './removal';
 export interface LossSpell {
   readonly since: LocalMs;
   readonly lastAt: LocalMs;
-  /** At least. */
+  /** The number of messages that the figures prove. More may have been lost. */
   readonly count: number;
-  /** What can have caused the latest. `null`: no setting of the stream. */
+  /** The setting that can have removed the latest of them. `null`: no setting of the stream. */
   readonly setting: RemovingSetting | null;
 }
 

@@ -1,12 +1,14 @@
 import type { DurationMs, LocalMs, ServerMs } from '../../base/time';
 import type { ClusterModel, StreamModel } from '../model/cluster-model';
-import { isLeftOver } from '../model/consumer-plan';
+import { isLeftOver, isOfCopy } from '../model/consumer-plan';
 import { isReader } from '../verification/readers';
 import type { ConsumerBalance, StreamBalance, Writes } from './balance';
 import { between, excess, none, plus, type Bounds } from './bounds';
 import type { ConsumerLedger } from './consumer-ledger';
+import { isStopped, uncounted, type CopyBalance } from './copies/copy-balance';
+import { isUpstream } from './hidden-readers';
 import { Reach } from './reach';
-import type { StreamReading } from './reading';
+import type { ConsumerReading, StreamReading } from './reading';
 import { acceptedBetween } from './removal';
 import { writesOf } from './writes';
 
@@ -68,11 +70,18 @@ export class StreamLedger {
     else if (this.full !== null && at - this.full.lastAt > fullAcross) this.full = null;
   }
 
-  balanceIn(model: ClusterModel, stream: StreamModel): StreamBalance {
-    const parts = this.consumers.flatMap(({ latest, balance }) =>
-      isLeftOver(latest.row, latest.stamp.time) || isReader(latest.row.name) ? [] : balance,
-    );
+  balanceIn(model: ClusterModel, stream: StreamModel, copies: readonly CopyBalance[]): StreamBalance {
+    const [inward, outward] = [
+      copies.filter((one) => one.stream === stream.key),
+      copies.filter(({ upstream }) => upstream === stream.key),
+    ];
+    const isCountedApart = ({ row, config, stamp }: ConsumerReading) =>
+      isLeftOver(row, stamp.time) || isReader(row.name) || (outward.length > 0 && isOfCopy(config));
+    const parts = this.consumers.flatMap(({ latest, balance }) => (isCountedApart(latest) ? [] : balance));
     const sum = (part: (one: ConsumerBalance) => Bounds) => parts.map(part).reduce(plus, none);
+    const skippedBy = (links: readonly CopyBalance[]) => links.map(({ skipped }) => skipped).reduce(plus, none);
+    const hasUpstreams =
+      inward.length > 0 || this.latest.config.mirrorOf !== null || this.latest.config.sourcesOf.length > 0;
     return {
       kind: 'stream',
       key: stream.key,
@@ -84,6 +93,9 @@ export class StreamLedger {
       acknowledged: sum((one) => one.acknowledged),
       failed: sum((one) => one.failed),
       removedUnread: sum((one) => one.removedUnread),
+      notCopied: outward.length > 0 ? skippedBy(outward) : isUpstream(model, stream) ? uncounted : null,
+      skipped: inward.length > 0 ? skippedBy(inward) : hasUpstreams ? uncounted : null,
+      isCopyStopped: copies.some(({ state }) => isStopped(state)),
       waiting: sum((one) => one.waiting),
       outstanding: sum((one) => one.outstanding),
       unheld: sum((one) => one.unheld),

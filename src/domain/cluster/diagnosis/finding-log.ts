@@ -2,6 +2,7 @@ import { oncePer } from '../../../lib/once-per';
 import { sameItems } from '../../base/equality';
 import type { DurationMs, LocalMs } from '../../base/time';
 import { historyLength } from '../model/history-query';
+import { isLossCode } from '../losses/loss';
 import type { FindingCode } from './codes';
 import { compareSeverity, type Finding, type FindingSubject } from './finding';
 import { subjectKey } from './subjects';
@@ -44,8 +45,9 @@ export const titleValues: readonly string[] = [
   'lost',
 ];
 
-const titleValuesOf = oncePer(({ values }: Finding) =>
-  Object.fromEntries(Object.entries(values).filter(([name]) => titleValues.includes(name))),
+/** The values of a loss are sums over several accounts, which a tenant must not get. Its title needs none. */
+const titleValuesOf = oncePer(({ code, values }: Finding) =>
+  isLossCode(code) ? {} : Object.fromEntries(Object.entries(values).filter(([name]) => titleValues.includes(name))),
 );
 
 interface OpenSpell {

@@ -121,6 +121,8 @@ export interface ProblemCount {
   readonly setAside: number;
   /** Findings beyond the limit of their rule, which belong to no incident. */
   readonly unlisted: number;
+  /** The streams that are full and have no finding for that yet, with the first of their names. */
+  readonly justFull?: { readonly count: number; readonly first: string };
   /** Servers whose incident does not count, or will not once they stop. Not for a tenant. */
   readonly mutedServers?: readonly MutedServer[];
 }

@@ -1,4 +1,4 @@
-import type { ConsumerKey } from '../../base/ids';
+import type { ConsumerKey, StreamKey } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
 import type { VarzReply } from '../../replies/servers';
 import type { Thresholds } from '../../session/installation/thresholds';
@@ -44,6 +44,8 @@ export interface RuleSources extends AccountSources {
   readonly unrecognised: readonly RememberedStream[] | null;
   /** Of the accounts whose advisories arrive. Each consumer's are in order of time. */
   readonly failedMessages: readonly FailureAdvisory[];
+  /** Of the whole cluster. */
+  readonly replicaRemovals?: (() => ReadonlyMap<StreamKey, ReplicaRemoval>) | undefined;
   /** From the list of expected assets. */
   readonly deviations: readonly Deviation[];
 }
@@ -56,6 +58,16 @@ export interface FailureAdvisory {
   readonly why: string | null;
   readonly at: LocalMs;
   readonly time: ServerMs | null;
+}
+
+/** An entry of the activity in which a client other than Conclave took replicas from a stream. */
+export interface ReplicaRemoval {
+  readonly event: string;
+  readonly at: LocalMs;
+  /** `null`: Conclave saw only the result. */
+  readonly client: string | null;
+  /** All that the request changed. */
+  readonly fields: readonly string[];
 }
 
 /** The result of a poll that only the rules need. */

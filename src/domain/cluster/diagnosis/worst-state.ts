@@ -18,7 +18,8 @@ export function worstState(
   const { mark, readingConsumers } = cluster.summary;
   // Some problems, such as a full disk, are only known from the findings.
   if (cluster.problems?.worst === 'P1') return { mark: 'crit', problems };
-  if (isDegraded(cluster.problems)) return { mark: worstMark([mark, 'warn'], 'unknown'), problems };
+  if (isDegraded(cluster.problems) || cluster.problems?.justFull)
+    return { mark: worstMark([mark, 'warn'], 'unknown'), problems };
   const isChecking = readingConsumers !== null || cluster.problems === null;
   return { mark: mark === 'ok' && isChecking ? 'unknown' : mark, problems };
 }

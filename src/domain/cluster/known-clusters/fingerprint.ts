@@ -1,7 +1,7 @@
 import type { ClusterName, DomainName, ServerId } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
 import type { ClusterModel, ServerModel } from '../model/cluster-model';
-import { deploymentClusters, deploymentServers } from '../model/deployment-name';
+import { deploymentClusters, deploymentServers, serversOfLargestDomain } from '../model/deployment-name';
 
 /** What identifies a cluster, taken from one model. */
 export interface ClusterFingerprint {
@@ -37,7 +37,9 @@ export function fingerprintOf(
   }: Pick<ClusterModel, 'servers' | 'streams' | 'now' | 'summary'>,
   { since, first }: ConnectionEpoch,
 ): ClusterFingerprint {
-  const peers = deploymentServers([...servers.values()].filter(({ isByLeaders }) => !isByLeaders));
+  const reporting = [...servers.values()].filter(({ isByLeaders }) => !isByLeaders);
+  // The largest domain may be a leaf node that is cut off the next time.
+  const peers = [...new Set([...serversOfLargestDomain(reporting), ...deploymentServers(reporting)])];
   const responding = peers.filter(({ presence }) => presence.kind === 'answering');
   const isSinceConnect = (at: LocalMs | null) => at !== null && at >= since;
   // Liveness polls record server names, not ids, except for a tenant's own user, who gets neither load nor totals.

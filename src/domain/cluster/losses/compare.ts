@@ -64,13 +64,14 @@ export function isBack({ code, held, messages, isPartial }: Loss, stream: Stream
   const [old, { state }] = [held.state, stream];
   // Messages that were published during the move, and consumers' positions, cannot be recognised if they return.
   if (code === 'lostInMove') return false;
-  if (messages === 0) return code === 'streamsDropped' || compare(state.lastSeq, old.lastSeq) >= 0;
+  const wasGone = code !== 'streamRewound';
+  if (messages === 0) return wasGone || compare(state.lastSeq, old.lastSeq) >= 0;
   if (damageOf(held, stream, now) !== null) return false;
   const isComplete = removedSince(old, state) <= 0;
   if (isComplete && endsAsBefore(old, state)) return true;
   // A mirror gets the same messages under the same sequences.
   if (isPartial && stream.mirror === null) return false;
-  const isSameStream = code === 'streamsDropped' && held.created !== null && stream.created === held.created;
+  const isSameStream = wasGone && held.created !== null && stream.created === held.created;
   return isSameStream || hasOldMessages(old, state);
 }
 

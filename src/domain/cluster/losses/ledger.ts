@@ -4,7 +4,7 @@ import { localMs, type DurationMs, type LocalMs } from '../../base/time';
 import { maxStoredStreams, rememberedStream, storeStream } from '../inventory/stored';
 import type { ClusterModel } from '../model/cluster-model';
 import { isBack, isCutShort, isReported } from './compare';
-import { isHeld, keyOfHeld, lossCodes, lossId, type Loss } from './loss';
+import { isHeld, keyOfHeld, lossCauses, lossCodes, lossId, type Loss } from './loss';
 
 /** A cluster's losses, by {@link lossId}. Each function returns the same ledger if nothing changes. */
 export interface Ledger {
@@ -66,6 +66,7 @@ const time = v.pipe(v.number(), v.transform(localMs));
 const storedLoss = v.object({
   code: v.picklist(lossCodes),
   held: rememberedStream,
+  cause: v.optional(v.picklist(lossCauses)),
   servers: v.array(v.pipe(v.string(), v.transform(serverName))),
   at: time,
   messages: v.number(),

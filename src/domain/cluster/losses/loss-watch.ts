@@ -13,6 +13,7 @@ import {
   isDropped,
   justStarted,
   lossOf,
+  vanishing,
   watch,
   withRestarts,
   type WatchedStream,
@@ -20,6 +21,17 @@ import {
 
 /** Whether a request since that time explains the damage to a stream. */
 export type DamageExplainer = (stream: StreamKey, damage: Damage, since: LocalMs) => boolean;
+
+/** What Conclave knows about a stream beyond the model. */
+export interface LossWitness {
+  readonly isExplained: DamageExplainer;
+  /** Whether its servers no longer run JetStream for its account. */
+  readonly isAccountOff: (held: HeldStream) => boolean;
+  /** Whether Conclave would have learned of its deletion at any time since it was last seen, and has not. */
+  readonly wasNotDeleted: (held: HeldStream) => boolean;
+  /** At least this many of its messages wait for a long-lived consumer. */
+  readonly unreadIn: (stream: StreamKey) => number;
+}
 
 /** The record of a request may come later than its effect, and a recovering store looks short (ms). */
 const settlingTime: Readonly<Record<Damage, DurationMs>> = {
@@ -29,7 +41,7 @@ const settlingTime: Readonly<Record<Damage, DurationMs>> = {
   thinned: 15_000,
 };
 
-/** Follows what each stream holds, and finds what a restart has taken from it. */
+/** Follows what each stream holds, and finds what it has lost without a request. */
 export class LossWatch {
   /** What streams held that look damaged after a restart, while that is not certain. */
   doubted: readonly HeldStream[] = [];
@@ -44,24 +56,30 @@ export class LossWatch {
   }
 
   /** Returns the new losses. Call with a live model and the inventory that was made from it. */
-  observe(model: ClusterModel, inventory: Inventory, isExplained: DamageExplainer): readonly Loss[] {
+  observe(model: ClusterModel, inventory: Inventory, witness: LossWitness): readonly Loss[] {
     for (const [stream, stamp] of reportedStreams(model)) {
-      const held = inventory.blocks.get(blockKey(stream.domain, stream.account))?.get(stream.name);
+      const remembered = inventory.blocks.get(blockKey(stream.domain, stream.account))?.get(stream.name);
       const watched = this.#streams.get(stream.key);
-      if (stamp === null || held === undefined || !isReported(stream)) {
+      if (stamp === null || remembered === undefined || !isReported(stream)) {
         if (watched?.doubt?.damage === 'gone') watched.doubt = null;
-      } else if (watched === undefined) {
-        if (isHeld(held)) this.#streams.set(stream.key, watch(held));
-      } else if (!isHeld(held) && held.created === watched.held.created) this.#streams.delete(stream.key);
-      else {
-        watched.doubt = doubtAbout(watched, stream, stamp.at, model.now);
-        const { leadership } = stream.group;
-        if (watched.doubt === null && leadership.kind === 'led' && isHeld(held))
-          advance(watched, held, { server: leadership.by, id: stamp.id });
+        continue;
       }
+      const unread = remembered.isVolatile ? witness.unreadIn(stream.key) : undefined;
+      const held = unread ? { ...remembered, isVolatile: undefined } : remembered;
+      if (watched === undefined) {
+        if (isHeld(held)) this.#streams.set(stream.key, { ...watch(held), unread });
+        continue;
+      }
+      // A stream may turn out to be in memory only when its configuration has been read.
+      const isCache = !isHeld(held) && watched.unread === undefined && held.created === watched.held.created;
+      watched.doubt = isCache ? null : doubtAbout(watched, stream, stamp.at, model.now);
+      if (watched.doubt !== null) continue;
+      const { leadership } = stream.group;
+      if (!isHeld(held)) this.#streams.delete(stream.key);
+      else if (leadership.kind === 'led') advance(watched, held, { server: leadership.by, id: stamp.id }, unread);
     }
     for (const [key, watched] of this.#streams) if (!model.streams.has(key)) watched.doubt = gone(watched, model.now);
-    return this.#settle(model, isExplained);
+    return this.#settle(model, witness);
   }
 
   /** The losses if no more streams will be reported than are now. */
@@ -72,7 +90,7 @@ export class LossWatch {
     });
   }
 
-  #settle(model: ClusterModel, isExplained: DamageExplainer): readonly Loss[] {
+  #settle(model: ClusterModel, witness: LossWitness): readonly Loss[] {
     const losses: Loss[] = [];
     const doubted: HeldStream[] = [];
     let dropping: ReadonlySet<ServerName> | undefined;
@@ -86,11 +104,15 @@ export class LossWatch {
         if (servers.length > 0) doubted.push(held);
         continue;
       }
-      if (!isExplained(key, damage, held.lastSeen)) {
+      if (!witness.isExplained(key, damage, held.lastSeen)) {
         const started = servers.length === 0 && isDropped(damage) ? justStarted(model, watched, since) : [];
         const blamed = [...servers, ...started.filter((name) => (dropping ??= this.#serversThatDrop()).has(name))];
-        if (blamed.length === 0 && (started.length > 0 || !areStartsKnown(model, held, since))) continue;
-        losses.push(...lossOf(watched, { ...doubt, servers: blamed }, model.now));
+        if (damage === 'gone' && servers.length === 0 && witness.isAccountOff(held))
+          losses.push(vanishing(watched, doubt, model.now, true));
+        else if (blamed.length > 0) losses.push(...lossOf(watched, { ...doubt, servers: blamed }, model.now));
+        else if (started.length > 0 || !areStartsKnown(model, held, since)) continue;
+        else if (damage === 'gone' && witness.wasNotDeleted(held))
+          losses.push(vanishing(watched, doubt, model.now, false));
       }
       settled.push(key);
     }

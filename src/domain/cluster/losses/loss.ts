@@ -8,16 +8,21 @@ export type HeldStream = RememberedStream & { readonly state: StreamState };
 
 /**
  * After a restart, `streamsDropped`: the stream is gone, or another has its name; `streamRewound`: it is there, without
- * some messages. `lostInMove`: data is missing after a change of peers that Conclave has made.
+ * some messages. `lostInMove`: data is missing after a change of peers that Conclave has made. `streamsVanished`: the
+ * stream is gone, although its servers kept running.
  */
-export const lossCodes = ['streamsDropped', 'streamRewound', 'lostInMove'] as const;
+export const lossCodes = ['streamsDropped', 'streamRewound', 'lostInMove', 'streamsVanished'] as const;
 export type LossCode = (typeof lossCodes)[number];
 
-/** What a stream has lost in a restart or a move. */
+/** `accountOff`: its servers no longer run JetStream for its account. `inMemory`: it was in the memory of one server. */
+export const lossCauses = ['accountOff', 'inMemory'] as const;
+
+/** What a stream has lost. */
 export interface Loss {
   readonly code: LossCode;
   readonly held: HeldStream;
-  /** The servers that restarted or, after a move, those whose replicas lack the data. */
+  readonly cause?: (typeof lossCauses)[number] | undefined;
+  /** The servers that restarted or else those whose replicas lack the data. */
   readonly servers: readonly ServerName[];
   /** When it was found. */
   readonly at: LocalMs;
@@ -55,4 +60,9 @@ export function lossFindingId({ code, held }: Loss): string {
 /** The id of the finding about a domain's lost streams. For `causedBy`. */
 export function droppedId(domain: DomainName): string {
   return `streamsDropped:${domain}`;
+}
+
+/** The same for the streams that have vanished from running servers. */
+export function vanishedId(domain: DomainName): string {
+  return `streamsVanished:${domain}`;
 }

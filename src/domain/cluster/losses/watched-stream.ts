@@ -22,6 +22,8 @@ export interface WatchedStream {
   /** When messages were last seen to be removed from it. */
   removedAt: LocalMs | null;
   doubt: Doubt | null;
+  /** Set for a stream in the memory of one server. Of its messages, only these count: a consumer has yet to get them. */
+  unread?: number | undefined;
 }
 
 interface Doubt extends Pick<Loss, 'messages' | 'isPartial'> {
@@ -46,9 +48,15 @@ export function watch(held: HeldStream): WatchedStream {
   return { held, reporter: null, knownSince: held.lastSeen, removedAt, doubt: null };
 }
 
-export function advance(watched: WatchedStream, held: HeldStream, reporter: ReportingProcess): void {
+export function advance(
+  watched: WatchedStream,
+  held: HeldStream,
+  reporter: ReportingProcess,
+  unread: number | undefined,
+): void {
   if (removedFrom(held.state) > removedFrom(watched.held.state)) watched.removedAt = held.lastSeen;
   watched.held = held;
+  watched.unread = unread;
   if (watched.reporter?.id !== reporter.id) watched.reporter = reporter;
 }
 
@@ -104,7 +112,7 @@ export function justStarted(
 }
 
 export function lossOf(
-  { held }: WatchedStream,
+  { held, unread }: WatchedStream,
   { damage, servers, messages, isPartial }: Doubt,
   at: LocalMs,
 ): readonly Loss[] {
@@ -115,10 +123,17 @@ export function lossOf(
     {
       code: isDropped(damage) ? 'streamsDropped' : 'streamRewound',
       held,
+      ...(unread !== undefined && { cause: 'inMemory' }),
       servers,
       at,
-      messages,
+      messages: Math.min(messages, unread ?? messages),
       isPartial: isPartial || damage === 'thinned',
     },
   ];
+}
+
+/** For a stream that is gone from servers that kept running. */
+export function vanishing({ held }: WatchedStream, { messages }: Doubt, at: LocalMs, isAccountOff: boolean): Loss {
+  const loss = { code: 'streamsVanished', held, servers: held.holders, at, messages, isPartial: false } as const;
+  return isAccountOff ? { ...loss, cause: 'accountOff' } : loss;
 }

@@ -9,11 +9,15 @@ export interface Assessment {
   readonly servers: ReadonlyMap<ServerName, ServerAssessment>;
   /** For each stream, the servers whose replica lacks messages that another replica has. */
   readonly damage: ReadonlyMap<StreamKey, readonly ServerName[]>;
+  /** The streams with an upstream whose messages do not arrive, although the link is in contact. */
+  readonly stalled?: ReadonlySet<StreamKey>;
 }
 
 export interface ServerAssessment {
   /** The running servers to which it has no working route. */
   readonly cutOffFrom?: readonly ServerName[];
+  /** Conclave's connection leads to it. */
+  readonly isConnected?: true;
   /** An open finding makes it the last choice for a leader. */
   readonly isPoorLeader?: true;
   /** Set while it holds the grant to stop, and so may stop at any moment. */
@@ -29,8 +33,8 @@ export interface ReplicaAssessment {
 
 export const noAssessment: Assessment = { servers: new Map(), damage: new Map() };
 
-/** Tenants do not see the findings of servers, which may come from their neighbours' load. */
-export function assessmentForTenants({ servers, damage }: Assessment): Assessment {
-  const shown = [...servers].map(([name, { isPoorLeader: _, ...rest }]) => [name, rest] as const);
-  return { servers: new Map(shown), damage };
+/** Tenants do not see the findings of servers, which may come from their neighbours' load, or where Conclave is connected. */
+export function assessmentForTenants({ servers, ...ofStreams }: Assessment): Assessment {
+  const shown = [...servers].map(([name, { isPoorLeader: _, isConnected: __, ...rest }]) => [name, rest] as const);
+  return { servers: new Map(shown), ...ofStreams };
 }

@@ -44,3 +44,8 @@ export function isLeftOver(consumer: ConsumerModel, now: ServerMs): boolean {
   if (config === null || hasClient(consumer) || isLongLived(config)) return false;
   return now - (delivered.lastActive ?? created ?? 0) > betweenPulls + (ackPending > 0 ? longestWait(consumer) : 0);
 }
+
+/** A mirror or source reads through it. The servers reset it at each reconnect, so its deliveries prove nothing. */
+export function isOfCopy({ ackPolicy }: Pick<ReportedConsumerConfig, 'ackPolicy'>): boolean {
+  return ackPolicy === 'flow_control';
+}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { clusterName, domainName } from '../../base/ids';
-import { deploymentName } from './deployment-name';
+import { deploymentName, serversOfLargestDomain } from './deployment-name';
 
 const servers = (cluster: string | null, count: number, domain = '', jetstream: boolean | null = true) =>
   Array.from({ length: count }, () => ({
@@ -23,6 +23,16 @@ test('leaf nodes with their own domain do not affect the name', () => {
   const hub = servers('C1', 3, 'hub');
   expect(deploymentName([...hub, ...servers('leaf1', 1, 'edge1'), ...servers('leaf2', 1, 'edge2')])).toBe('C1');
   expect(deploymentName([...servers('leaf1', 1, 'edge1'), ...servers('C1', 1)])).toBe('C1');
+});
+
+test('the domain to which Conclave is connected gives the name, whatever its size', () => {
+  const [hub, edge] = [servers('hub', 1, 'hub'), servers('edge', 3, 'edge1')];
+  const connected = (all: typeof hub) =>
+    all.map((one, at) => ({ ...one, ...(at === 0 && { isConnected: true as const }) }));
+  expect(deploymentName([...edge, ...connected(hub)])).toBe('hub');
+  expect(deploymentName([...connected(edge), ...hub])).toBe('edge');
+  expect(deploymentName([...connected(servers('gate', 1, '', false)), ...hub])).toBe('hub');
+  expect(deploymentName(serversOfLargestDomain([...edge, ...connected(hub)]))).toBe('edge');
 });
 
 test('a server without JetStream does not affect the name unless there are no others', () => {

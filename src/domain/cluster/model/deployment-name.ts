@@ -1,7 +1,7 @@
 import type { ClusterName } from '../../base/ids';
 import type { ServerModel } from './cluster-model';
 
-type Named = Pick<ServerModel, 'cluster' | 'domain' | 'jetstream'>;
+type Named = Pick<ServerModel, 'cluster' | 'domain' | 'jetstream' | 'isConnected'>;
 
 /**
  * The name of the deployment. Clusters joined by gateways count as one, since they share a meta group. `null` if no
@@ -18,16 +18,27 @@ export function deploymentClusters(peers: readonly Named[]): readonly ClusterNam
 }
 
 /**
- * The servers of the deployment. Excludes leaf nodes with their own JetStream domain or without JetStream. A standalone
- * server is a deployment by itself.
+ * The servers of the deployment: those of the JetStream domain to which Conclave is connected. Through a server without
+ * JetStream, it is the largest domain. A standalone server is a deployment by itself.
  */
 export function deploymentServers<Server extends Named>(servers: Iterable<Server>): readonly Server[] {
+  const peers = candidates(servers);
+  const home = peers.find(({ isConnected }) => isConnected)?.domain ?? largestDomain(peers);
+  return peers.filter(({ domain }) => domain === home);
+}
+
+/** Stored data is filed under these, because they are the same wherever in the deployment Conclave connects. */
+export function serversOfLargestDomain<Server extends Named>(servers: Iterable<Server>): readonly Server[] {
+  const peers = candidates(servers);
+  const largest = largestDomain(peers);
+  return peers.filter(({ domain }) => domain === largest);
+}
+
+function candidates<Server extends Named>(servers: Iterable<Server>): readonly Server[] {
   const all = [...servers];
   const storing = all.filter(({ jetstream }) => jetstream === true);
   const named = all.filter(({ cluster }) => cluster !== null);
-  const peers = [storing, named, all].find((some) => some.length > 0) ?? [];
-  const hub = largestDomain(peers);
-  return peers.filter(({ domain }) => domain === hub);
+  return [storing, named, all].find((some) => some.length > 0) ?? [];
 }
 
 /** Ties go to the first by name; servers without a domain have the empty name. */

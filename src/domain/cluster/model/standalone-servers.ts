@@ -1,10 +1,12 @@
 import type { ServerName } from '../../base/ids';
-import type { ClusterModel } from './cluster-model';
+import type { ClusterModel, ServerModel } from './cluster-model';
 import { isResponding } from './presence';
 
 /** JetStream servers outside any cluster: they respond and report no meta group. */
 export function standaloneServers({ metas, servers }: Pick<ClusterModel, 'metas' | 'servers'>): readonly ServerName[] {
-  return [...servers.values()].flatMap(({ name, domain, presence, totals }) =>
-    !metas.has(domain) && isResponding(presence) && totals?.disabled === false ? [name] : [],
-  );
+  return [...servers.values()].flatMap((one) => (!metas.has(one.domain) && runsJetStream(one) ? [one.name] : []));
+}
+
+export function runsJetStream({ presence, totals }: ServerModel): boolean {
+  return isResponding(presence) && totals?.disabled === false;
 }

@@ -45,6 +45,8 @@ export interface Summary {
   readonly leaderless: number;
   /** Available streams that lack a replica. */
   readonly underReplicated: number;
+  /** The streams that receive nothing from an upstream, with the first of their names. Omitted if there are none. */
+  readonly stalled?: { readonly count: number; readonly first: string };
   readonly consumers: number;
   /** Per responding server, the replicated streams that would lose quorum if it failed too. Most first; omits zeros. */
   readonly nextLoss: readonly { readonly server: ServerName; readonly stops: number }[];

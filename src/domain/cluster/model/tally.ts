@@ -28,6 +28,8 @@ export interface StreamTally {
   readonly unreadConsumers: number;
   readonly omittedConsumers: number;
   readonly unreachable: readonly StreamModel[];
+  /** They receive nothing from an upstream. */
+  readonly stalled: readonly StreamModel[];
   readonly marks: ReadonlySet<HealthMark>;
   readonly servers: ReadonlyMap<ServerName, ServerTally>;
 }
@@ -63,9 +65,10 @@ export function tallyOf(sets: Iterable<StreamsByKey>): StreamTally {
 }
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
-interface Sum extends Mutable<Omit<StreamTally, 'buckets' | 'unreachable' | 'marks' | 'servers'>> {
+interface Sum extends Mutable<Omit<StreamTally, 'buckets' | 'unreachable' | 'stalled' | 'marks' | 'servers'>> {
   readonly buckets: Record<BucketKind, number>;
   readonly unreachable: StreamModel[];
+  readonly stalled: StreamModel[];
   readonly marks: Set<HealthMark>;
   readonly servers: Map<ServerName, Mutable<ServerTally>>;
 }
@@ -85,7 +88,14 @@ function emptyTally(): Sum {
     unreadConsumers: 0,
     omittedConsumers: 0,
   };
-  return { ...numbers, buckets: { keyValue: 0, objects: 0 }, unreachable: [], marks: new Set(), servers: new Map() };
+  return {
+    ...numbers,
+    buckets: { keyValue: 0, objects: 0 },
+    unreachable: [],
+    stalled: [],
+    marks: new Set(),
+    servers: new Map(),
+  };
 }
 
 function add(sum: Sum, tally: StreamTally): void {
@@ -104,6 +114,7 @@ function add(sum: Sum, tally: StreamTally): void {
   sum.unreadConsumers += tally.unreadConsumers;
   sum.omittedConsumers += tally.omittedConsumers;
   for (const stream of tally.unreachable) sum.unreachable.push(stream);
+  for (const stream of tally.stalled) sum.stalled.push(stream);
   for (const mark of tally.marks) sum.marks.add(mark);
   for (const [name, own] of tally.servers) {
     const server = serverIn(sum, name);
@@ -145,6 +156,7 @@ function countHealth(sum: Sum, stream: StreamModel): void {
   // A full stream counts through its finding, which may be intended.
   sum.marks.add(stream.intake === 'full' && stream.mark === 'warn' ? conditionMark[stream.health] : stream.mark);
   if (stream.health === 'unreachable') sum.unreachable.push(stream);
+  if (stream.intake === 'stalled') sum.stalled.push(stream);
   if (stream.health === 'unknown') sum.unknown += 1;
   if (stream.health === 'noQuorum') sum.noQuorum += 1;
   if (stream.health === 'electing') sum.electing += 1;

@@ -1,6 +1,7 @@
 import { isRecord } from '../../../lib/is-record';
 import type { DurationMs } from '../../base/time';
 import type { ReportedStreamConfig, SourceFacts } from '../../replies/jsz';
+import { entriesOf } from './upstreams';
 
 /**
  * The consumer that a server creates on an upstream sends a heartbeat every second. From 2.14.11 and 2.15.4 on, a
@@ -13,14 +14,9 @@ const checkInterval: DurationMs = 10_000;
 
 /** The durable consumers through which a stream reads an upstream, which may be its source more than once. */
 export function durablesOf(config: ReportedStreamConfig | null, link: SourceFacts): readonly string[] {
-  return [config?.other['mirror'], config?.other['sources']]
-    .flat()
-    .filter(isRecord)
-    .flatMap(({ name, external, consumer }) => {
-      const api = isRecord(external) ? external['api'] : '';
-      const durable = isRecord(consumer) ? consumer['name'] : null;
-      return name === link.name && api === (link.external ?? '') && typeof durable === 'string' ? durable : [];
-    });
+  return entriesOf(config, link).flatMap(({ consumer }) =>
+    isRecord(consumer) && typeof consumer['name'] === 'string' ? consumer['name'] : [],
+  );
 }
 
 /** The longest that a working link can be silent, as far as the receiving stream shows. */

@@ -1,66 +1,72 @@
 import { describe, expect, it } from 'vitest';
+import { streamConfig } from '../../../testing/builders';
+import { link } from '../../../testing/work-states';
 import { accountId, domainName, streamKey, streamName } from '../../base/ids';
-import type { SourceFacts } from '../../replies/jsz';
 import type { StreamModel } from './cluster-model';
-import { upstreamLinksOf } from './upstreams';
+import { intendedDomain, lacksFlowControl, linksOf, subjectsTakenTwice, takesAll, upstreamOf } from './upstreams';
 
-const fact = (name: string, more: Partial<SourceFacts> = {}): SourceFacts => ({
-  name,
-  lag: 0,
-  active: 500,
-  error: null,
-  ...more,
-});
-
-function stream(name: string, more: Partial<StreamModel> = {}, account = 'APP'): StreamModel {
-  const place = { domain: domainName(''), account: accountId(account), name: streamName(name) };
-  return {
-    ...place,
-    key: streamKey(place.domain, place.account, place.name),
-    group: { leadership: { kind: 'led' } },
-    mirror: null,
-    sources: [],
-    ...more,
-  } as StreamModel;
+function stream(name: string, domain: string, account = 'APP', more: Partial<StreamModel> = {}) {
+  const place = { domain: domainName(domain), account: accountId(account), name: streamName(name) };
+  const key = streamKey(place.domain, place.account, place.name);
+  return { ...place, key, mirror: null, sources: [], config: null, ...more } as StreamModel;
 }
 
-describe('mirrors and sources', () => {
-  it('are listed from both ends, with the status each reports', () => {
-    const orders = stream('ORDERS', { sources: [fact('EU', { lag: 7 }), fact('US')] });
-    const mirror = stream('MIRROR', { mirror: fact('ORDERS', { error: 'no such stream' }) });
-    const all = stream('ALL', { sources: [fact('ORDERS', { active: null }), fact('EU')] });
-    const { into, outOf } = upstreamLinksOf(orders, [orders, mirror, all, stream('EU')]);
-    expect(into).toMatchObject([
-      { kind: 'source', name: 'EU', stream: stream('EU').key, lag: 7, state: 'behind' },
-      { kind: 'source', name: 'US', stream: null, state: 'even' },
-    ]);
-    expect(outOf).toMatchObject([
-      { kind: 'mirror', name: 'MIRROR', stream: mirror.key, state: 'failing' },
-      { kind: 'source', name: 'ALL', state: 'silent' },
-    ]);
+const [atHub, atEdge] = [stream('UP', 'hub'), stream('UP', 'edge1')];
+const model = { streams: new Map([atHub, atEdge].map((one) => [one.key, one])) };
+const importing = (...pairs: [string, string][]) =>
+  new Map([[accountId('DEST'), pairs.map(([subject, local]) => ({ account: accountId('APP'), subject, local }))]]);
+
+describe('an upstream', () => {
+  const [own, other] = [stream('S', 'hub'), stream('S', 'hub', 'DEST')];
+  const imported = link({ external: 'FROM.APP.API' });
+
+  it('is found in its own domain, or in the one that its prefix names', () => {
+    expect(upstreamOf(model, own, link(), new Map())).toBe(atHub);
+    expect(upstreamOf(model, own, link({ external: '$JS.edge1.API' }), new Map())).toBe(atEdge);
+    expect(upstreamOf(model, own, link({ external: '$JS.edge2.API' }), new Map())).toBeUndefined();
   });
 
-  it('in another account or domain are not mistaken for a local stream of the same name', () => {
-    const replica = stream('COPY', { mirror: fact('ORDERS', { external: '$JS.hub.API' }) });
-    const orders = stream('ORDERS');
-    expect(upstreamLinksOf(replica, [replica, orders]).into).toMatchObject([{ stream: null, external: '$JS.hub.API' }]);
-    expect(
-      upstreamLinksOf(orders, [replica, orders, stream('MIRROR', { mirror: fact('ORDERS') }, 'OTHER')]).outOf,
-    ).toEqual([]);
+  it('is found in another account only through an import', () => {
+    expect(upstreamOf(model, other, imported, new Map())).toBeUndefined();
+    expect(upstreamOf(model, other, imported, importing(['$JS.API.CONSUMER.>', 'FROM.APP.API.CONSUMER.>']))).toBe(
+      atHub,
+    );
+    expect(upstreamOf(model, other, imported, importing(['$JS.edge1.API.>', 'FROM.APP.API.>']))).toBe(atEdge);
+    expect(upstreamOf(model, other, imported, importing(['$JS.API.>', 'ELSE.API.>']))).toBeUndefined();
   });
 
-  it.each([{ active: null }, { active: 10_001 }, { error: 'stream not found' }])(
-    'have an unknown lag, not 0, with %j',
-    (lost) => {
-      expect(upstreamLinksOf(stream('B', { mirror: fact('A', lost) }), []).into[0]?.lag).toBeNull();
-      expect(upstreamLinksOf(stream('B', { mirror: fact('A') }), []).into[0]?.lag).toBe(0);
-    },
-  );
-
-  it('are not responding after ten seconds, and unknown while the receiving stream has no leader', () => {
-    const behind = fact('A', { lag: 1, active: 10_001 });
-    expect(upstreamLinksOf(stream('B', { sources: [behind] }), []).into[0]?.state).toBe('silent');
-    const leaderless = { group: { leadership: { kind: 'electing' } } } as Partial<StreamModel>;
-    expect(upstreamLinksOf(stream('B', { sources: [behind], ...leaderless }), []).into[0]?.state).toBe('unknown');
+  it('in another account needs the import of flow control too', () => {
+    const api: [string, string] = ['$JS.API.>', 'FROM.APP.API.>'];
+    expect(lacksFlowControl(other, imported, importing(api))).toBe(true);
+    expect(lacksFlowControl(other, imported, importing(api, ['$JS.FC.UP.>', '$JS.FC.UP.>']))).toBe(false);
+    expect(lacksFlowControl(other, imported, new Map())).toBe(false);
   });
+
+  it('that is not found may be in a domain that was forgotten or misspelt', () => {
+    expect(intendedDomain([atEdge], own, link())).toBe('edge1');
+    expect(intendedDomain([atEdge], own, link({ external: '$JS.EDGE1.API' }))).toBe('edge1');
+    expect(intendedDomain([atEdge], own, link({ external: '$JS.edge2.API' }))).toBeNull();
+    expect(intendedDomain([atEdge, stream('UP', 'edge2')], own, link())).toBeNull();
+  });
+});
+
+it('a source that is listed twice is one link, with both filters and the worse report', () => {
+  const entries = [
+    { name: 'UP', filter_subject: 'a.>' },
+    { name: 'UP', subject_transforms: [{ src: 'b', dest: 'c' }] },
+  ];
+  const config = { ...streamConfig({ name: 'S', replicas: 1 }), other: { sources: entries } };
+  const sources = [link({ lag: 2, sequence: 9 }), link({ lag: 3, active: null })];
+  const [one, another] = linksOf(stream('S', '', 'APP', { config, sources }));
+  expect([one, another]).toEqual([
+    { ...link({ lag: 5, active: null }), kind: 'source', filters: ['a.>', 'b'], hasStart: false },
+    undefined,
+  ]);
+  expect(takesAll(one!, { ...config, subjects: ['a.x', 'b'] })).toBe(true);
+  expect(takesAll(one!, { ...config, subjects: ['a.x', 'c'] })).toBe(false);
+});
+
+it('subjects are taken twice as far as the filters let them through', () => {
+  expect(subjectsTakenTwice(['orders.>'], [], ['orders.edge1.>', 'logs'])).toEqual(['orders.edge1.>']);
+  expect(subjectsTakenTwice(['orders.>'], ['logs'], ['orders.edge1.>', 'logs'])).toEqual([]);
 });

@@ -1,78 +1,165 @@
-import type { Count } from '../../base/count';
-import type { StreamKey } from '../../base/ids';
-import type { DurationMs } from '../../base/time';
-import type { SourceFacts } from '../../replies/jsz';
-import type { StreamModel } from './cluster-model';
-import { upstreamStalledAfter } from './upstream-silence';
+import { isRecord } from '../../../lib/is-record';
+import { add } from '../../base/count';
+import { domainName, streamKey, streamName, type AccountId, type DomainName, type StreamKey } from '../../base/ids';
+import { intersectionOf, isSubset, subjectsOverlap } from '../../base/subjects';
+import type { ServiceImport } from '../../replies/accounts';
+import type { ReportedStreamConfig, SourceFacts } from '../../replies/jsz';
+import type { ClusterModel, StreamModel } from './cluster-model';
 
-/** A mirror or source relationship, as reported by the receiving stream's leader. */
-export interface UpstreamLink {
+/** One upstream of a stream, as that stream's configuration and its leader describe it. */
+export interface UpstreamLink extends SourceFacts {
   readonly kind: 'mirror' | 'source';
-  /** Name of the other stream. */
-  readonly name: string;
-  /** `null`: the stream is in another account or domain, or is unknown. */
-  readonly stream: StreamKey | null;
-  /** The API prefix of the other stream's account or domain. */
-  readonly external: string | null;
-  /** Messages not yet received. `null`: unknown, because without contact a server reports 0 whatever it is missing. */
-  readonly lag: Count | null;
-  /** Time since the upstream was last seen; `null`: never. */
-  readonly active: DurationMs | null;
-  readonly error: string | null;
-  readonly state: UpstreamState;
+  /** The subjects that it takes. Empty: all. */
+  readonly filters: readonly string[];
+  /** It is set to begin at a sequence or a time. */
+  readonly hasStart: boolean;
 }
 
-export type UpstreamState =
-  | 'even'
-  | 'behind'
-  /** The upstream has not been seen for a while. */
-  | 'silent'
-  | 'failing'
-  /** No current report: the receiving stream has no responding leader. */
-  | 'unknown';
+/** The services that each account imports, as far as they have been read. */
+export type AccountImports = ReadonlyMap<AccountId, readonly ServiceImport[]>;
 
-/** A stream's upstreams, and the streams that read from it. */
-export interface UpstreamLinks {
-  readonly into: readonly UpstreamLink[];
-  readonly outOf: readonly UpstreamLink[];
+/** A source that is listed several times, with different filters, is one link. It has the worst of their reports. */
+export function linksOf({ mirror, sources, config }: StreamModel): readonly UpstreamLink[] {
+  const kind = mirror === null ? 'source' : 'mirror';
+  const reports = new Map<string, SourceFacts>();
+  for (const report of mirror === null ? sources : [mirror]) {
+    const same = reports.get(labelOf(report));
+    reports.set(labelOf(report), same ? worstOf(same, report) : report);
+  }
+  return [...reports.values()].map((report) => {
+    const entries = entriesOf(config, report);
+    const filters = entries.map(filtersOf);
+    return {
+      ...report,
+      kind,
+      filters: filters.some((own) => own.length === 0) ? [] : filters.flat(),
+      hasStart: entries.some((entry) => Boolean(entry['opt_start_seq'] ?? entry['opt_start_time'])),
+    };
+  });
 }
 
-export function upstreamLinksOf(stream: StreamModel, streams: readonly StreamModel[]): UpstreamLinks {
-  const near = streams.filter(({ account, domain }) => account === stream.account && domain === stream.domain);
-  const keys = new Map(near.map(({ name, key }) => [String(name), key]));
-  const into = upstreamsOf(stream).map(([kind, facts]) =>
-    upstreamLink(kind, facts, facts.name, facts.external === undefined ? (keys.get(facts.name) ?? null) : null, stream),
-  );
-  const outOf = near.flatMap((other) =>
-    upstreamsOf(other)
-      .filter(([, { name, external }]) => name === stream.name && external === undefined)
-      .map(([kind, facts]) => upstreamLink(kind, facts, other.name, other.key, other)),
-  );
-  return { into, outOf };
+/** Sources in different domains often have the same name. */
+export function labelOf({ name, external }: Pick<SourceFacts, 'name' | 'external'>): string {
+  return external === undefined ? name : `${name} (${external})`;
 }
 
-function upstreamsOf({ mirror, sources }: StreamModel): readonly (readonly [UpstreamLink['kind'], SourceFacts])[] {
-  return [
-    ...(mirror === null ? [] : [['mirror', mirror] as const]),
-    ...sources.map((source) => ['source', source] as const),
+/** The entries of `mirror` or `sources` in a configuration that name this upstream. */
+export function entriesOf(
+  config: ReportedStreamConfig | null,
+  link: Pick<SourceFacts, 'name' | 'external'>,
+): readonly Readonly<Record<string, unknown>>[] {
+  return [config?.other['mirror'], config?.other['sources']]
+    .flat()
+    .filter(isRecord)
+    .filter(
+      ({ name, external }) =>
+        name === link.name && ((isRecord(external) ? external['api'] : null) ?? '') === (link.external ?? ''),
+    );
+}
+
+function filtersOf(entry: Readonly<Record<string, unknown>>): readonly string[] {
+  const transforms = [entry['subject_transforms']].flat().filter(isRecord);
+  const subjects = transforms.length > 0 ? transforms.map(({ src }) => src) : [entry['filter_subject']];
+  const filters = subjects.filter((one): one is string => typeof one === 'string' && one !== '' && one !== '>');
+  return filters.length < subjects.length ? [] : filters;
+}
+
+function worstOf(a: SourceFacts, b: SourceFacts): SourceFacts {
+  const { name, external } = a;
+  return {
+    name,
+    ...(external !== undefined && { external }),
+    lag: add(a.lag, b.lag),
+    active: a.active === null || b.active === null ? null : Math.max(a.active, b.active),
+    error: a.error ?? b.error,
+  };
+}
+
+/** The stream that a link reads, in any domain or account. `undefined`: it is not in the model, or cannot be told. */
+export function upstreamOf(
+  { streams }: Pick<ClusterModel, 'streams'>,
+  stream: StreamModel,
+  link: SourceFacts,
+  imports: AccountImports,
+): StreamModel | undefined {
+  return placesOf(stream, link, imports)
+    .map((key) => streams.get(key))
+    .find((upstream) => upstream !== undefined);
+}
+
+function placesOf(stream: StreamModel, link: SourceFacts, imports: AccountImports): readonly StreamKey[] {
+  const name = streamName(link.name);
+  if (link.external === undefined) return [streamKey(stream.domain, stream.account, name)];
+  const imported = importOf(stream, link, imports);
+  const routes = [
+    ...(imported ? [{ account: imported.account, subject: imported.subject }] : []),
+    { account: stream.account, subject: `${link.external}.>` },
   ];
+  return routes.flatMap(({ account, subject }) => {
+    const api = /^\$JS\.(?:([^.*>]+)\.)?API\./.exec(subject);
+    return api === null ? [] : streamKey(api[1] === undefined ? stream.domain : domainName(api[1]), account, name);
+  });
 }
 
-function upstreamLink(
-  kind: UpstreamLink['kind'],
-  facts: SourceFacts,
-  name: string,
-  stream: StreamKey | null,
-  { group, config }: StreamModel,
-): UpstreamLink {
-  const { lag, active, error, external } = facts;
-  const state = group.leadership.kind === 'led' ? stateOf(facts, upstreamStalledAfter(config, facts)) : 'unknown';
-  const isKnown = lag !== 0 || state === 'even';
-  return { kind, name, stream, external: external ?? null, lag: isKnown ? lag : null, active, error, state };
+/**
+ * For a link that leads to no known stream: the domain that was probably meant. That is the only other one with a stream of
+ * that name if the link names none, or one that differs only in case from the one that it names.
+ */
+export function intendedDomain(
+  streams: Iterable<Pick<StreamModel, 'domain' | 'account' | 'name'>>,
+  own: Pick<StreamModel, 'domain' | 'account'>,
+  { name, external }: Pick<SourceFacts, 'name' | 'external'>,
+): DomainName | null {
+  const domains = [...streams]
+    .filter((one) => one.account === own.account && one.name === name && one.domain !== '')
+    .map(({ domain }) => domain);
+  const isMeant = (domain: DomainName) => {
+    const api = `$JS.${domain}.API`;
+    return external === undefined
+      ? domain !== own.domain
+      : external !== api && external.toLowerCase() === api.toLowerCase();
+  };
+  const [domain = null, another] = domains.filter(isMeant);
+  return another === undefined ? domain : null;
 }
 
-function stateOf({ lag, active, error }: SourceFacts, stalledAfter: DurationMs): UpstreamState {
-  if (error !== null) return 'failing';
-  if (active === null || active > stalledAfter) return 'silent';
-  return lag === 0 ? 'even' : 'behind';
+/** The import through which the link's requests leave its account. */
+function importOf(
+  { account }: StreamModel,
+  { name, external }: SourceFacts,
+  imports: AccountImports,
+): ServiceImport | undefined {
+  if (external === undefined) return undefined;
+  const requests = [`${external}.CONSUMER.CREATE.${name}`, `${external}.CONSUMER.*.${name}.>`];
+  return imports.get(account)?.find(({ local }) => requests.some((request) => subjectsOverlap(local, request)));
+}
+
+/** Without that import, the upstream stops sending after about 2 MB and waits for a reply that never comes. */
+export function lacksFlowControl(stream: StreamModel, link: SourceFacts, imports: AccountImports): boolean {
+  const from = importOf(stream, link, imports)?.account;
+  const isFlowControl = ({ account, subject }: ServiceImport) =>
+    account === from && subjectsOverlap(subject, '$JS.FC.>');
+  return from !== undefined && imports.get(stream.account)?.some(isFlowControl) === false;
+}
+
+/** Whether the link's filters let every message of the upstream through. */
+export function takesAll({ filters }: UpstreamLink, upstream: ReportedStreamConfig): boolean {
+  if (filters.length === 0) return true;
+  const { mirrorOf, sourcesOf, subjects, other } = upstream;
+  const storesOthers = mirrorOf !== null || sourcesOf.length > 0 || other['subject_transform'] != null;
+  return !storesOthers && subjects.every((subject) => filters.some((filter) => isSubset(subject, filter)));
+}
+
+/**
+ * The subjects that a stream listens on itself, and also takes from an upstream that listens on them. Within one account, a
+ * message on them reaches both streams, even across domains.
+ */
+export function subjectsTakenTwice(
+  own: readonly string[],
+  filters: readonly string[],
+  ofUpstream: readonly string[],
+): readonly string[] {
+  const common = (a: readonly string[], b: readonly string[]) =>
+    a.flatMap((left) => b.flatMap((right) => intersectionOf(left, right) ?? []));
+  return [...new Set(common(own, filters.length === 0 ? ofUpstream : common(filters, ofUpstream)))];
 }

@@ -2,9 +2,10 @@ import { expect, it } from 'vitest';
 import { aCluster } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { streamName } from '../../base/ids';
+import type { CopyBalance } from '../../cluster/balance/copies/copy-balance';
 import type { SubjectMapping } from '../../replies/accounts';
 import { nearestSubjects } from './nearest-subjects';
-import { routeOfSubject } from './subject-route';
+import { copiesOf, routeOfSubject } from './subject-route';
 
 const [template] = modelOf(
   aCluster().withServers('n1').withStream('S', ['n1'], { config: true }).poll(0),
@@ -30,6 +31,28 @@ it('narrows a wildcard to what each stream stores of it', () => {
 it('follows every destination of a weighted mapping, and of one that covers a part of the subject', () => {
   const canary = { source: 'payments.*', destinations: ['payments.*', 'orders.eu.{{partition(4,1)}}'] };
   expect(stored('*.*', canary)).toEqual(['orders.eu.*', 'payments.*']);
+});
+
+it('follows mirrors and sources through their filters and transforms, and ends in a circle', () => {
+  const links = {
+    EU: { name: 'BACKUP' },
+    HUB: { name: 'EU', subject_transforms: [{ src: 'orders.eu.*', dest: 'all.{{wildcard(1)}}' }] },
+    PAID: { name: 'EU', filter_subject: 'orders.eu.paid' },
+    BACKUP: { name: 'HUB' },
+  };
+  const all = Object.entries(links).map(([name, link]) => ({
+    ...template!,
+    key: name as never,
+    config: { ...template!.config!, subjects: name === 'EU' ? ['orders.eu.*'] : [], other: { sources: [link] } },
+  }));
+  const copies = Object.entries(links).map(
+    ([stream, { name }]) => ({ stream, name, upstream: name, external: null }) as CopyBalance,
+  );
+  const [store] = routeOfSubject('orders.eu.new', all, []).stores;
+  expect(copiesOf(store!, copies, all).map(({ stream, storedAs }) => `${stream.key} ${storedAs.join()}`)).toEqual([
+    'HUB all.new',
+    'BACKUP all.new',
+  ]);
 });
 
 it('says what it does not know', () => {

@@ -1,7 +1,9 @@
 import { isRecord } from '../../../lib/is-record';
 import type { AccountId } from '../../base/ids';
+import type { CopyBalance } from '../../cluster/balance/copies/copy-balance';
 import type { StreamModel } from '../../cluster/model/cluster-model';
 import { compareStreams } from '../../cluster/model/stream-order';
+import { entriesOf } from '../../cluster/model/upstreams';
 import type { AccountMappings, SubjectMapping } from '../../replies/accounts';
 import type { ReportedConsumerConfig } from '../../replies/jsz';
 import { applyTransform } from '../schema/apply-transform';
@@ -31,7 +33,7 @@ export function looksLikeSubject(text: string): boolean {
   return isSubject(text) && (text.includes('.') || !isLiteral(text));
 }
 
-/** `subject` may have wildcards. Imports between accounts, mirrors, sources and republishing are not followed. */
+/** `subject` may have wildcards. Imports between accounts and republishing are not followed. */
 export function routeOfSubject(
   subject: string,
   streams: readonly StreamModel[],
@@ -64,17 +66,62 @@ function transformOf({ config }: StreamModel): readonly SubjectMapping[] {
   return [{ source: typeof src === 'string' && src !== '' ? src : '>', destinations: [dest] }];
 }
 
+/** A stream that gets the subject through a mirror or source. */
+export interface CopyingStream {
+  readonly stream: StreamModel;
+  readonly via: CopyBalance;
+  readonly storedAs: readonly string[];
+}
+
+/** The streams to which mirrors and sources take the messages of a stream, the nearest first. */
+export function copiesOf(
+  { stream: origin, storedAs }: StoringStream,
+  copies: readonly CopyBalance[],
+  streams: readonly StreamModel[],
+): readonly CopyingStream[] {
+  const byKey = new Map(streams.map((one) => [one.key, one]));
+  const found: CopyingStream[] = [];
+  const follow = (upstream: StreamModel, subjects: readonly string[]) => {
+    for (const via of copies.filter((copy) => copy.upstream === upstream.key)) {
+      const stream = byKey.get(via.stream);
+      if (stream === undefined || stream === origin || found.some((one) => one.via === via)) continue;
+      const link = { name: via.name, ...(via.external !== null && { external: via.external }) };
+      const mappings = entriesOf(stream.config, link).flatMap(mappingsOf);
+      const taken = subjects.flatMap((subject) => mapped(subject, mappings));
+      const own = taken.flatMap((subject) => rewrite(subject, transformOf(stream)));
+      if (own.length > 0) found.push({ stream, via, storedAs: [...new Set(own)] });
+    }
+  };
+  follow(origin, storedAs);
+  // The list grows while it is read.
+  for (const one of found) follow(one.stream, one.storedAs);
+  return found;
+}
+
+/** What one entry of `mirror` or `sources` takes, and under which subjects. */
+function mappingsOf(entry: Readonly<Record<string, unknown>>): readonly SubjectMapping[] {
+  const transforms = [entry['subject_transforms']].flat().filter(isRecord);
+  return (transforms.length > 0 ? transforms : [{ src: entry['filter_subject'], dest: '' }]).map(({ src, dest }) => {
+    const source = typeof src === 'string' && src !== '' ? src : '>';
+    return { source, destinations: [typeof dest === 'string' && dest !== '' ? dest : source] };
+  });
+}
+
 /** Of mappings that overlap, a server takes the first, but does not report their order. So all of them count. */
 function rewrite(subject: string, mappings: readonly SubjectMapping[]): readonly string[] {
-  const results = mappings.flatMap(({ source, destinations }) => {
+  const results = mapped(subject, mappings);
+  const isCovered = mappings.some(({ source }) => intersectionOf(subject, source) === subject);
+  return [...new Set(isCovered ? results : [subject, ...results])];
+}
+
+function mapped(subject: string, mappings: readonly SubjectMapping[]): readonly string[] {
+  return mappings.flatMap(({ source, destinations }) => {
     const part = intersectionOf(subject, source);
     if (part === null) return [];
     return destinations.map((destination) =>
       destination === source ? part : applyTransform(part, source, destination),
     );
   });
-  const isCovered = mappings.some(({ source }) => intersectionOf(subject, source) === subject);
-  return [...new Set(isCovered ? results : [subject, ...results])];
 }
 
 export function takesAnyOf({ filterSubjects }: ReportedConsumerConfig, subjects: readonly string[]): boolean {

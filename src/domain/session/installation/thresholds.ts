@@ -87,6 +87,8 @@ export const thresholdTable = {
   'idle-ephemerals-warn': count(100),
   'seen-critical': duration(2, 'm'),
   'lag-critical': count(10_000),
+  'copy-stopped-after': duration(30, 's'),
+  'copy-lost-within': duration(1, 'h'),
   'stalled-after': duration(30, 's'),
   'unbound-after': duration(1, 'm'),
   'no-pulls-after': duration(5, 'm'),

@@ -102,6 +102,11 @@ export class ClientActivity {
     return rows;
   }
 
+  /** Whether a request to delete one of the account's streams, or the deletion itself, would have been listed. */
+  hasAdvisoriesSince(account: AccountId, since: LocalMs): boolean {
+    return this.#isHeard(account, 'requests', since) && this.#isHeard(account, 'streams', since);
+  }
+
   /** With `from`: without a break since then. */
   #isHeard(account: AccountId, channel: EventChannel, from = Infinity): boolean {
     if (this.#isCut(account)) return false;

@@ -1,13 +1,15 @@
 import { isBinding, pageHolder } from '../../../domain/actions/maintenance/stop-grant';
+import { serverName } from '../../../domain/base/ids';
 import { assess } from '../../../domain/cluster/diagnosis/assess';
 import { noAssessment, type Assessment } from '../../../domain/cluster/model/assessment';
 import type { EngineModule, ModuleContext } from '../../session/module';
+import { BalancesModule } from '../balances/module';
 import { ComparisonsModule } from '../comparisons/module';
 import { DiagnosisModule } from '../diagnosis/module';
 import { MaintenanceModule } from '../maintenance/module';
 import { VerificationModule } from '../verification/module';
 
-/** Gives each model what the other modules know about routes, damaged replicas and the grant to stop a server. */
+/** Gives each model what the other modules know about routes, damaged replicas, stalled upstreams and the grant to stop a server. */
 export class AssessmentModule implements EngineModule {
   constructor(private readonly context: ModuleContext) {
     context.host.assessWith(() => this.#assess());
@@ -34,8 +36,11 @@ export class AssessmentModule implements EngineModule {
       const granted = { to: grant.holder === pageHolder ? 'page' : 'script', since: grant.since } as const;
       servers.set(grant.server, { ...servers.get(grant.server), granted });
     }
+    const connected = this.context.transport.server?.name;
+    if (connected) servers.set(serverName(connected), { ...servers.get(serverName(connected)), isConnected: true });
     // Such a verification must make each replica the leader, to find out whether it is still damaged.
     const { movingLeaders } = modules.get(VerificationModule);
-    return { servers, damage: new Map([...assessment.damage].filter(([stream]) => !movingLeaders.has(stream))) };
+    const damage = new Map([...assessment.damage].filter(([stream]) => !movingLeaders.has(stream)));
+    return { servers, damage, stalled: modules.get(BalancesModule).book.copies.stalled };
   }
 }

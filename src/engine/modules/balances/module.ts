@@ -1,17 +1,45 @@
-import { consumerKey, consumerName } from '../../../domain/base/ids';
+import { pollImports } from '../../../collect/polls/imports-poll';
+import { Survey } from '../../../collect/rounds/survey';
+import { consumerKey, consumerName, type AccountId, type ServerName, type StreamKey } from '../../../domain/base/ids';
+import type { DurationMs } from '../../../domain/base/time';
 import type { MessageBalance } from '../../../domain/cluster/balance/balance';
 import { BalanceBook } from '../../../domain/cluster/balance/book';
+import type { CopyBalance } from '../../../domain/cluster/balance/copies/copy-balance';
+import type { CopyBook } from '../../../domain/cluster/balance/copies/copy-book';
+import type { WatchedLink } from '../../../domain/cluster/balance/copies/copy-ledger';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import type { AccountImports } from '../../../domain/cluster/model/upstreams';
 import { atMostOne, noRows } from '../../session/engine-view';
-import type { EngineModule, TopicReaders, TopicSource } from '../../session/module';
+import type { EngineModule, ModuleContext, TopicReaders, TopicSource } from '../../session/module';
+import { UsageModule } from '../usage/module';
 
-/** Accounts for the messages of every stream and consumer. */
+/** Imports change only with a reload or a new JWT (ms). */
+const importsPeriod: DurationMs = 60_000;
+
+/** Accounts for the messages of every stream and consumer, and of every mirror and source. */
 export class BalancesModule implements EngineModule {
   readonly book = new BalanceBook();
   readonly topics = balanceTopics(this.book);
+  readonly #imports: Survey<AccountImports>;
+  #importers: ReadonlyMap<AccountId, ServerName> = new Map();
+
+  constructor(private readonly context: ModuleContext) {
+    this.#imports = new Survey({
+      // An account that is not known yet is read soon.
+      period: (known) =>
+        [...this.#importers.keys()].every((id) => known?.has(id)) ? importsPeriod : importsPeriod / 4,
+      poll: () => pollImports(context.modules.get(UsageModule).polls, this.#importers, this.book.copies.imports),
+      onError: context.onError,
+    });
+  }
 
   update(model: ClusterModel): void {
+    const { copies } = this.book;
     this.book.observe(model);
+    this.#importers = importersAmong(model, copies);
+    if (this.#importers.size === 0) return;
+    const mayPoll = model.link === 'live' && this.context.collector.isVisible;
+    copies.imports = this.#imports.read(model.now, mayPoll)?.value ?? copies.imports;
   }
 
   forTenant(): TopicSource {
@@ -23,6 +51,7 @@ export class BalancesModule implements EngineModule {
 function balanceTopics(book: BalanceBook): TopicReaders {
   const read = new Map<string, MessageBalance | null>();
   let { version } = book;
+  let copiesRead = { version, byStream: new Map<StreamKey | undefined, ReadonlyMap<string, CopyBalance>>() };
   return {
     balances: (model, { stream, consumer }) => {
       if (stream === undefined || !model.streams.has(stream)) return noRows;
@@ -33,5 +62,26 @@ function balanceTopics(book: BalanceBook): TopicReaders {
       read.set(key ?? stream, balance);
       return atMostOne(balance);
     },
+    copies: (model, { stream }) => {
+      if (copiesRead.version !== book.version) copiesRead = { version: book.version, byStream: new Map() };
+      const rows =
+        copiesRead.byStream.get(stream) ??
+        new Map((stream ? book.copies.of(stream, model) : book.copies.all(model)).map((copy) => [copy.key, copy]));
+      copiesRead.byStream.set(stream, rows);
+      return rows;
+    },
   };
+}
+
+/** The accounts with a link that may lead into another account, each with a server that uses it. */
+function importersAmong({ streams }: ClusterModel, { ledgers }: CopyBook): ReadonlyMap<AccountId, ServerName> {
+  const importers = new Map<AccountId, ServerName>();
+  for (const [key, { links }] of ledgers) {
+    const stream = streams.get(key);
+    if (stream?.group.leadership.kind !== 'led') continue;
+    const mayLeave = ({ link, upstream }: WatchedLink) =>
+      link.external !== undefined && upstream?.account !== stream.account;
+    if ([...links.values()].some(mayLeave)) importers.set(stream.account, stream.group.leadership.by);
+  }
+  return importers;
 }

@@ -8,6 +8,7 @@ import { aCluster, at, clockSkew, streamState, type TestCluster } from '../../..
 import { fakeClock } from '../../../testing/fakes/fake-clock';
 import { Replay } from '../../../testing/replay';
 import { reporting, threeServers, withOrders } from '../../../testing/replica-states';
+import { worker } from '../../../testing/work-states';
 import { memoryDocumentStore, type ClusterDocuments } from '../../storage/document-store';
 import { LossBook, type LossBookDeps } from './loss-book';
 
@@ -35,6 +36,7 @@ function holding(cluster: TestCluster, { first = 1, last = 100, old = 100 } = {}
 const erased = (cluster: TestCluster) =>
   reporting(cluster, (_, { state }) => ({ state: { ...state, firstTime: serverTime(1), lastTime: serverMs(0) } }));
 const gone = holding(restarted.withoutStream('ORDERS'));
+const deleted = holding(withOrders.withoutStream('ORDERS'));
 const empty = { last: 0, old: 0 };
 
 function newDocuments(): ClusterDocuments {
@@ -45,6 +47,8 @@ function newDocuments(): ClusterDocuments {
 /** A run of the service, which polls every 2 s. */
 class Run {
   readonly activity = new Map<string, ActivityRow>();
+  hasAdvisories = false;
+  isAccountOff = false;
   readonly replay;
   readonly clock;
   readonly book;
@@ -61,7 +65,13 @@ class Run {
       clock: this.clock,
       documents: () => documents,
       takeEarlier: () => earlier,
-      activity: () => this.activity,
+      evidence: () => ({
+        activity: this.activity,
+        // The builder lists only accounts with streams, and a real server all that have JetStream.
+        facts: this.isAccountOff ? this.replay.facts : { servers: new Map() },
+        balances: this.replay.balances,
+        hasAdvisories: () => this.hasAdvisories,
+      }),
       canClose: true,
       onError: () => undefined,
       ...deps,
@@ -134,7 +144,7 @@ describe.each(['running', 'stopped'])('with the service %s, a restart', (service
     ],
     ['reports 1970 for its erased last message', erased(restarted), erased(withOrders)],
     ['is on a server that is still down', holding(restart(single, 'n1', 'n2').kill('n3')), holding(single)],
-    ['was deleted while no server restarted', holding(withOrders.withoutStream('ORDERS'))],
+    ['was deleted while no server restarted', deleted],
     ['was deleted while most of its servers ran', holding(restart(withOrders, 'n3').withoutStream('ORDERS'))],
     ['was empty and is created again', holding(replaced, empty), holding(withOrders, { first: 101 })],
     ['would have expired', holding(replaced, empty), holding(withOrders, {}, { maxAge: 5000 })],
@@ -177,6 +187,50 @@ it.each([
   const run = await watching(holding(cluster));
   await run.keep(holding(restart(cluster, 'n3')), 30_000);
   expect(await run.keep(holding(restart(cluster, 'n3').withoutStream('ORDERS')), 200_000)).toEqual(losses);
+});
+
+describe('a stream that is gone from running servers', () => {
+  const place = { kind: 'stream', stream: key };
+
+  it('has vanished if they no longer list its account, and is back with that account', async () => {
+    const run = await watching();
+    run.isAccountOff = true;
+    expect(await run.keep(deleted, 30_000)).toEqual(['streamsVanished 100']);
+    const next = run.next();
+    await next.keep(deleted, 4000);
+    expect([...next.book.open.values()]).toMatchObject([{ cause: 'accountOff' }]);
+    expect(await next.keep(holding(withOrders), 4000)).toEqual([]);
+  });
+
+  it.each<[string, readonly object[], string[]]>([
+    ['none told of a deletion', [], ['streamsVanished 100']],
+    ['only the polls showed a deletion', [{ kind: 'streamDeleted', place, isPolled: true }], ['streamsVanished 100']],
+    ['one announced its deletion', [{ kind: 'streamDeleted', place }], []],
+    ['more came than are listed', Array.from({ length: 500 }, () => ({ kind: 'streamDeleted', place: null })), []],
+  ])('while the account’s advisories arrive, and %s', async (_, rows, losses) => {
+    const run = await watching();
+    run.hasAdvisories = true;
+    for (const [id, row] of rows.entries()) run.activity.set(String(id), { at: at(21_000), ...row } as ActivityRow);
+    expect(await run.keep(deleted, 30_000)).toEqual(losses);
+  });
+});
+
+describe('a restart empties a stream in the memory of one server', () => {
+  const read = (cluster: TestCluster, pending: number, durable: boolean, state = {}) => {
+    const nothing = { consumerSeq: 0, streamSeq: 0, lastActive: null };
+    const consumers = [worker({ pending, waiting: 0, delivered: nothing, ackFloor: nothing }, { durable })];
+    return holding(cluster.changeStream('ORDERS', { consumers }), state, { storage: 'memory', replicas: 1 });
+  };
+
+  it.each([
+    ['a durable consumer has lost its unread messages', 70, true, ['streamRewound 70']],
+    ['a durable consumer that had read all has lost nothing', 0, true, []],
+    ['nor has an ephemeral one', 70, false, []],
+  ])('%s', async (_, pending, durable, losses) => {
+    const run = await watching(read(single, pending, durable));
+    expect(await run.keep(read(restart(single, 'n3'), 0, durable, empty))).toEqual(losses);
+    if (durable) expect(run.replay.balances.stream(key)?.removedUnread.least).toBe(pending);
+  });
 });
 
 describe('a stream that looks short after a restart', () => {
@@ -253,7 +307,7 @@ describe('a loss', () => {
 
   it.each([
     ['just started', gone, ['streamsDropped 100']],
-    ['been running all along', holding(withOrders.withoutStream('ORDERS')), []],
+    ['been running all along', deleted, []],
   ])('follows a page to an unknown cluster only if it has restarted: its servers have %s', async (_, state, losses) => {
     const [run, next] = [await watching(), new Run()];
     await run.keep(state, 4000);

@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import type { ActivityRow } from '../../../domain/actions/audit/activity';
 import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import { streamsIn, type Inventory } from '../../../domain/cluster/inventory/inventory';
 import { rememberedStream, storeStream } from '../../../domain/cluster/inventory/stored';
@@ -22,7 +21,7 @@ import { Serial } from '../../../lib/serial';
 import type { ModuleContext } from '../../session/module';
 import type { ClusterDocuments } from '../../storage/document-store';
 import { withStorageTimeout } from '../../storage/storage-timeout';
-import { explainingRequests } from './explaining-requests';
+import { lossWitness, type LossEvidence } from './loss-witness';
 
 export interface LossBookDeps extends Pick<ModuleContext, 'clock' | 'documents' | 'onError'> {
   /**
@@ -30,7 +29,7 @@ export interface LossBookDeps extends Pick<ModuleContext, 'clock' | 'documents' 
    * anything between two visits.
    */
   readonly takeEarlier?: (() => Inventory | null) | undefined;
-  readonly activity: () => ReadonlyMap<string, ActivityRow>;
+  readonly evidence: () => LossEvidence;
   /** Whether anybody who uses this session can close an incident. */
   readonly canClose: boolean;
 }
@@ -45,7 +44,7 @@ const syncPeriod: DurationMs = 20_000;
 /** How long a loss is listed if nobody can close it (ms). */
 const unattendedTime: DurationMs = 86_400_000;
 
-/** Finds what a cluster has lost in restarts, and keeps that in its documents. */
+/** Finds what a cluster has lost without a request, and keeps that in its documents. */
 export class LossBook {
   readonly #deps: LossBookDeps;
   readonly #watch = new LossWatch();
@@ -130,10 +129,9 @@ export class LossBook {
 
   /** Returns whether there is something to store. */
   #check(model: ClusterModel, inventory: Inventory): boolean {
-    const { activity } = this.#deps;
     const [before, { doubted }, { now }] = [this.#ledger, this.#watch, model];
     this.#checkedAt = now;
-    const found = this.#watch.observe(model, inventory, explainingRequests(activity()));
+    const found = this.#watch.observe(model, inventory, lossWitness(model, this.#deps.evidence()));
     this.#ledger = reviewLosses(withLosses(before, found), model);
     return this.#ledger !== before || !isSameList(doubted, this.#watch.doubted);
   }

@@ -14,6 +14,7 @@ import {
 } from '../../../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
 import { canBeIntended, intentId, intentsCovering } from '../../../domain/cluster/diagnosis/intent';
+import { justFull } from '../../../domain/cluster/diagnosis/just-full';
 import { withOutageTimes } from '../../../domain/cluster/diagnosis/outage-times';
 import { isOver, mutedServersOf } from '../../../domain/cluster/diagnosis/planned-stop';
 import type { ReadinessInput } from '../../../domain/cluster/diagnosis/report/readiness';
@@ -40,6 +41,7 @@ import {
 import type { StorageUser } from '../../storage/cluster-storage';
 import type { ClusterDocuments } from '../../storage/document-store';
 import { ActivityModule } from '../activity/module';
+import { BalancesModule } from '../balances/module';
 import { ExpectedModule } from '../expected/module';
 import { IncidentRecordsModule } from '../incident-records/module';
 import { forgetBeforeRebuild } from './forget-before-rebuild';
@@ -70,14 +72,19 @@ export class DiagnosisModule implements EngineModule, StorageUser {
   constructor(deps: ModuleContext) {
     this.#deps = deps;
     const { modules, engine, storage, identity } = deps;
-    const { activity } = modules.get(ActivityModule);
+    const { activity, clients } = modules.get(ActivityModule);
     storage.users.push(this);
     this.#outages = modules.get(IncidentRecordsModule);
     this.#expected = modules.get(ExpectedModule).list;
     this.#losses = new LossBook({
       ...deps,
       takeEarlier: engine.isLabelled === true ? () => storage.takeEarlier() : undefined,
-      activity: () => activity.rows,
+      evidence: () => ({
+        activity: activity.rows,
+        facts: deps.host.facts,
+        balances: modules.get(BalancesModule).book,
+        hasAdvisories: (account, since) => clients.hasAdvisoriesSince(account, since),
+      }),
       canClose: engine.commands !== null && !isFramedTenant(deps),
     });
     this.#triage = new TriageBook(deps);
@@ -126,7 +133,11 @@ export class DiagnosisModule implements EngineModule, StorageUser {
     this.#rememberedServers.observe(model, decisions);
     this.incidents = withTriage(incidents, decisions);
     const all = [...this.incidents.values()];
-    const problems = { ...countProblems(all, unlisted), mutedServers: mutedServersOf(decisions.values(), all) };
+    const problems = {
+      ...countProblems(all, unlisted),
+      ...(this.#triage.isRead && justFull(model, this.#diagnosis, this.#triage.intents)),
+      mutedServers: mutedServersOf(decisions.values(), all),
+    };
     // The rules run after the next poll.
     const isAwaited = this.#losses.open.size > 0 || this.sources.unrecognised !== null;
     const isChecking = problems.count === 0 && (this.#losses.isChecking || (isAwaited && problems.setAside === 0));

@@ -4,6 +4,7 @@ import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import type { ModuleContext } from '../../session/module';
 import { ActivityModule } from '../activity/module';
+import { AuditModule } from '../audit/module';
 import { BalancesModule } from '../balances/module';
 import { EchoModule } from '../echo/module';
 import { TrendsModule } from '../trends/module';
@@ -11,6 +12,7 @@ import { UsageModule } from '../usage/module';
 import { ComparisonsModule } from '../comparisons/module';
 import { createAccountSources } from './account-sources';
 import { LinkPolls, LinkSurvey } from './link-survey';
+import { replicaRemovals } from './replica-removals';
 
 /** Called for every model, so anything costly has to be a function. */
 export type RuleSourcesReader = (model: ClusterModel) => Omit<RuleSources, 'deviations' | 'losses' | 'unrecognised'>;
@@ -45,6 +47,8 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
       trends: trends.history,
       varz: varz.read(model.now, model.link === 'live' && collector.isVisible),
       comparisons: modules.get(ComparisonsModule).all,
+      replicaRemovals: () =>
+        replicaRemovals(modules.get(ActivityModule).activity.rows, modules.get(AuditModule).log.entries),
       failedMessages: modules.get(ActivityModule).failedMessages.all,
     };
   };

@@ -4,6 +4,7 @@ import type { AccountSources } from '../../../domain/cluster/diagnosis/accounts/
 import { Diagnosis } from '../../../domain/cluster/diagnosis/diagnosis';
 import { countProblems, type ProblemCount } from '../../../domain/cluster/diagnosis/incident';
 import { advanceIncidents, type Incidents } from '../../../domain/cluster/diagnosis/incident-board';
+import { justFull } from '../../../domain/cluster/diagnosis/just-full';
 import type { ReadinessInput } from '../../../domain/cluster/diagnosis/report/readiness';
 import type { FailureAdvisory, RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
 import { createTenantRules } from '../../../domain/cluster/diagnosis/tenant-rules';
@@ -80,7 +81,8 @@ export class TenantDiagnosis {
     const incidents = advanceIncidents(this.incidents, this.#diagnosis.findings, model);
     this.#outages.update(model);
     this.incidents = withOutageTimes(incidents, this.incidents, incidentsOf(this.#outages.log));
-    this.problems = keepIdentity(this.problems, countProblems([...this.incidents.values()], this.#diagnosis.unlisted));
+    const counted = countProblems([...this.incidents.values()], this.#diagnosis.unlisted);
+    this.problems = keepIdentity(this.problems, { ...counted, ...justFull(model, this.#diagnosis, new Map()) });
   }
 }
 

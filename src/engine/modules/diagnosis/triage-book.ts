@@ -23,6 +23,8 @@ const changeTimeout: DurationMs = 15_000;
 export class TriageBook {
   /** Keeps its identity while nothing changes. */
   intents: Intents = new Map();
+  /** Until then, `intents` is empty whatever is stored. */
+  isRead = false;
   readonly #deps: TriageBookDeps;
   readonly #startedAt: LocalMs;
   #list: TriageList = new Map();
@@ -70,6 +72,7 @@ export class TriageBook {
       const changed = change(stored);
       if (changed !== stored) await own.write(kind, [...changed]);
       this.#list = changed;
+      this.isRead = true;
       const intents = [...changed.values()].filter((one) => one.kind === 'intended');
       this.intents = keepMapIdentity(this.intents, new Map(intents.map((one) => [one.id, one])));
       return true;

@@ -3,7 +3,9 @@ import { streamFields, type StreamConfig } from '../../../domain/config/stream/f
 import { validateStream } from '../../../domain/config/stream/validate';
 import type { Translate } from '../../../ui/translate';
 import type { FormTexts } from '../form/form-texts';
+import { labelOfPath } from '../form/path';
 import { shownProblems, type ShownProblem } from '../form/problems';
+import { siteWarnings } from './site-warnings';
 import type { KnownContext } from './use-stream-context';
 
 /** Returns all known problems with the input. */
@@ -16,9 +18,19 @@ export function checkStream(
 ): readonly ShownProblem[] {
   const { context, hasAllStreams } = known;
   const found = validateStream(config, context);
-  // A missing upstream can be reported only if all streams are known.
-  const sure = hasAllStreams ? found : found.filter(({ rule }) => rule !== 'originMissing');
-  return [...shownProblems(t, streamFields, texts, faults, sure), ...replicaWarnings(t, texts, config, faults, known)];
+  const ofSites = (known.sites ? siteWarnings(t, config, known.sites) : []).map(({ path, text }): ShownProblem => ({
+    id: `${path} site`,
+    severity: 'warning',
+    paths: [path],
+    place: labelOfPath(t, streamFields, texts, path),
+    text,
+    code: null,
+  }));
+  // A missing upstream can be reported only if all streams are known, and need not be if it is in another domain.
+  const isSure = ({ rule, fields }: (typeof found)[number]) =>
+    rule !== 'originMissing' || (hasAllStreams && !ofSites.some((one) => one.paths[0] === fields[0]));
+  const sure = shownProblems(t, streamFields, texts, faults, found.filter(isSure));
+  return [...sure, ...ofSites, ...replicaWarnings(t, texts, config, faults, known)];
 }
 
 /** Warns of a new R1 stream or bucket where it could be replicated. Servers accept it, so it is not one of their rules. */

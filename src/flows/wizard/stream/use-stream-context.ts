@@ -1,12 +1,14 @@
 import { useMemo, useState } from 'react';
 import type { AccountId, DomainName } from '../../../domain/base/ids';
 import { lowestVersion } from '../../../domain/base/version';
+import type { StreamModel } from '../../../domain/cluster/model/cluster-model';
 import { placementContext } from '../../../domain/cluster/placement/constraints';
 import type { EditedStream, PlacementScope, StreamContext } from '../../../domain/config/stream/context';
 import { suggestedReplicas } from '../../../domain/config/stream/suggested-replicas';
 import { useAccountQuery, type AccountQueryResult } from '../../../state/account/use-account-query';
 import { useServers } from '../../../state/cluster/use-rows';
 import { useStatus } from '../../../state/engine/use-engine-state';
+import { useRows } from '../../../state/engine/use-topic';
 import { useTenant } from '../../../state/sign-in/use-tenant';
 import { withLabel } from '../../../text/locale';
 import { useTranslation, type Translate } from '../../../ui/translate';
@@ -21,6 +23,12 @@ export interface KnownContext {
   readonly context: StreamContext;
   /** Whether all of the account's streams were read, so that a missing one does not exist. */
   readonly hasAllStreams: boolean;
+  /** Where the stream is, and the streams of all domains. Omitted if there is only one domain. */
+  readonly sites?: {
+    readonly account: AccountId;
+    readonly domain: DomainName;
+    readonly streams: readonly StreamModel[];
+  };
   /** The replicas that suit a new stream; `null` until what decides them has been read or has failed. */
   readonly replicas: number | null;
   /** Sentences describing what could not be checked. */
@@ -39,7 +47,9 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
   const hasManyStreams = streams?.ok === true && streams.value.streams.length > largeAccountStreams;
   if (hasManyStreams !== isLarge) setLarge(hasManyStreams);
   const limits = useAccountQuery('accountLimits', { account, domain }, { every: refreshIntervalMs });
-  return useMemo(() => {
+  const hasOtherDomains = servers.rows.some((server) => server.domain !== domain);
+  const everywhere = useRows('streams', hasOtherDomains ? {} : null).rows;
+  const known = useMemo((): KnownContext => {
     const rows = servers.rows;
     const room: PlacementScope = {
       fit: placementContext(rows),
@@ -67,6 +77,10 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
       ],
     };
   }, [t, servers, isTenant, connectedTo, streams, limits, domain, edited]);
+  return useMemo(
+    () => (everywhere.length === 0 ? known : { ...known, sites: { account, domain, streams: everywhere } }),
+    [known, account, domain, everywhere],
+  );
 }
 
 function streamGaps(t: Translate, streams: AccountQueryResult<'accountStreams'> | null): readonly string[] {

@@ -17,7 +17,7 @@ import { RebuildButton } from './rebuild-button';
 import { Section } from './section';
 import { link } from './subject-links';
 
-const clusterScreens: readonly GuideScreen[] = ['meta', 'topology', 'expected'];
+const clusterScreens: readonly GuideScreen[] = ['meta', 'topology', 'flows', 'expected'];
 
 /** What to do now, each step with its commands, buttons and links. */
 export function StepList({ steps }: { readonly steps: readonly GuideStep[] }) {
@@ -80,6 +80,12 @@ function Control({ aid, isNamed }: { readonly aid: StepAid; readonly isNamed: bo
     return (
       <a href={paths[aid.screen](cluster)} className={link}>
         {t(`shell:nav.${aid.screen}`)}
+      </a>
+    );
+  if (aid.kind === 'event')
+    return (
+      <a href={paths.activity(cluster, { event: aid.id })} className={link}>
+        {t('shell:nav.activity')}
       </a>
     );
   if (aid.kind === 'page')

@@ -1,10 +1,13 @@
 import { useMemo, type ReactNode } from 'react';
 import type { AccountId } from '../../../domain/base/ids';
+import { copyMark } from '../../../domain/cluster/balance/copies/copy-balance';
 import type { StreamModel } from '../../../domain/cluster/model/cluster-model';
 import { conditionOf } from '../../../domain/cluster/model/health';
 import { nearestSubjects } from '../../../domain/config/stream/nearest-subjects';
-import type { StoringStream, SubjectRoute } from '../../../domain/config/stream/subject-route';
+import { copiesOf, type StoringStream, type SubjectRoute } from '../../../domain/config/stream/subject-route';
 import { useAccountNames } from '../../../state/account/use-account-names';
+import { useCopies } from '../../../state/cluster/use-copies';
+import { useStreams } from '../../../state/cluster/use-streams';
 import { useClusterKey } from '../../../state/use-page-search';
 import { literal, shorten } from '../../../text/literal';
 import { formatList, joinFacts, joinSentences } from '../../../text/locale';
@@ -90,9 +93,6 @@ function StreamLink({ stream }: { readonly stream: StreamModel }) {
 function Store({ store }: { readonly store: StoringStream }) {
   const { t } = useTranslation();
   const { stream, patterns, storedAs } = store;
-  const listed = (subjects: readonly string[]) => ({
-    subjects: shorten(formatList(subjects.map(literal), 'comma'), 300),
-  });
   return (
     <div>
       <RouteFact label={t('streams:route.stream')}>
@@ -110,8 +110,41 @@ function Store({ store }: { readonly store: StoringStream }) {
       <RouteFact label={t('streams:consumers')}>
         <MatchingConsumers store={store} />
       </RouteFact>
+      <Copies store={store} />
     </div>
   );
+}
+
+const maxCopies = 8;
+
+function Copies({ store }: { readonly store: StoringStream }) {
+  const { t } = useTranslation();
+  const copies = copiesOf(store, useCopies().rows, useStreams().rows);
+  if (copies.length === 0) return null;
+  return (
+    <RouteFact label={t('streams:route.copiedTo')}>
+      <ul>
+        {copies.slice(0, maxCopies).map(({ stream, via, storedAs }) => (
+          <li key={via.key} className="flex flex-wrap items-center gap-x-4">
+            <StreamLink stream={stream} />
+            <Status mark={copyMark[via.state]} word={t(`copies:state.${via.state}`)} />
+            <span className="text-text-2">
+              {joinFacts([
+                t(`streams:route.${via.kind}`, { stream: literal(via.name) }),
+                via.from === via.to ? '' : literal(via.to),
+                String(storedAs) === String(store.storedAs) ? '' : t('streams:route.storedAs', listed(storedAs)),
+              ])}
+            </span>
+          </li>
+        ))}
+        {copies.length > maxCopies && <li>{t('streams:route.moreCopies', { count: copies.length - maxCopies })}</li>}
+      </ul>
+    </RouteFact>
+  );
+}
+
+function listed(subjects: readonly string[]): { readonly subjects: string } {
+  return { subjects: shorten(formatList(subjects.map(literal), 'comma'), 300) };
 }
 
 function NoStream({ route: { subject }, streams, isPartial }: Omit<RoutePanelProps, 'account'>) {

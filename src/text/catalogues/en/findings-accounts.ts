@@ -127,7 +127,7 @@ export default {
     evidence: 'At least {{refused}} refused in the last {{window}}. Latest: {{last}}. Addresses: {{addresses}}.',
     risk: 'An application cannot connect, or someone is guessing credentials.',
     steps:
-      'Open Activity to see the client’s name and library.\nIf it is yours, give it valid credentials. If not, block its address in the firewall.',
+      'Check that your auth callout service is running. The refusals come after about {{waited}}, and no client subscribes to $SYS.REQ.USER.AUTH, so the credentials may well be right.\nOpen Activity to see the client’s name and library.\nIf it is yours, give it valid credentials. If not, block its address in the firewall.',
     avoid: 'Do not change the user’s password before you know which other applications use it.',
   },
   clientPortProbed: {

@@ -65,7 +65,8 @@ export default {
     avoid: 'Do not remove it while its disk holds the only replica of a stream that you need.',
   },
   metaPeerBehind: {
-    title: '{{subject}} is behind the meta leader',
+    title_one: '{{subject}} is behind the meta leader',
+    title_other: '{{subject}} are behind the meta leader',
     evidence: 'Raft log entries that it lacks, according to {{leader}}: {{entries}}.',
     risk: 'It does not apply the latest changes to streams and consumers, and cannot take over as the leader.',
     steps:
@@ -73,7 +74,8 @@ export default {
     avoid: 'Do not stop another peer.',
   },
   metaNotPeer: {
-    title: '{{subject}} runs JetStream outside the meta group',
+    title_one: '{{subject}} runs JetStream outside the meta group',
+    title_other: '{{subject}} run JetStream outside the meta group',
     evidence: 'Meta leader {{leader}} does not list it as a peer.',
     risk: 'It has no vote and gets no new replicas. A removed server that is running may rejoin after about five minutes.',
     steps:
@@ -167,6 +169,16 @@ export default {
     steps:
       'Check whether the leaf node is running.\nSearch its log for connection, TLS and authorization errors.\nIf it was retired, mute this problem until Conclave stops expecting it, by default after a day.',
     avoid: 'Do not delete the mirrors and sources that depend on it: they catch up when it is back.',
+  },
+  leafRemoteDown: {
+    title_one: '{{subject}} has not reached its hub',
+    title_other: '{{subject}} have not reached their hub',
+    evidence:
+      'Leaf node remotes connected: {{connected}} of {{remotes}}. Not connected: {{addresses}}, for the accounts {{accounts}}.',
+    risk: 'Its clients are cut off from the hub, and mirrors and sources across the connection get nothing.',
+    steps:
+      'Search its log for connection, TLS and authorization errors.\nCheck that a hub listens at {{addresses}}, and that the credentials of the remote are valid.\nThis remote is for the system account, so the peers of this cluster stay observers and elect no meta leader until it connects. To run without the hub, give the cluster a JetStream domain of its own and set extension_hint: no_extend.\nIf the remote is disabled on purpose, choose This is intended.',
+    avoid: 'Do not remove peers or delete mirrors and sources: they recover when the connection is back.',
   },
   missingUnnamed:
     '{{have}}/{{of}} peers up, {{need}} needed. No server reports the names of the others: compare Servers with the routes in your configuration.',

@@ -64,6 +64,26 @@ export default {
       'Stop the publishers, and check that {{servers}} started with the right disk and store directory.\nIf the old data exists, stop the server, put the data back and start it.\nOtherwise restore the stream from a backup or a mirror, or give the messages up and close this incident.',
     avoid: 'Do not restart another server before you know why the data is missing.',
   },
+  inMemory: {
+    evidence:
+      'Messages that a consumer had not processed: at least {{messages}}. Held before: {{streams}}. Restarted: {{servers}}.',
+    risk: 'A stream in the memory of one server loses its messages at every restart.',
+    steps:
+      'If these messages matter, have their publishers send them again.\nTo keep messages across a restart, give the stream three replicas, or create it with file storage.\nClose this incident.',
+    avoid: 'Do not look for the messages on a disk: they were never written to one.',
+  },
+  streamsVanished: {
+    title_one: '{{subject}} has vanished from running servers',
+    title_other: '{{subject}} have vanished from running servers',
+    evidence:
+      'Messages out of reach: at least {{messages}}. Held before: {{streams}}. Servers: {{servers}}. Conclave receives the account’s advisories, and saw no deletion.',
+    accountOff:
+      'The servers no longer run JetStream for {{accounts}}. Messages out of reach: at least {{messages}}. Held before: {{streams}}.',
+    risk: 'Publishers and consumers fail. The messages may still be on disk.',
+    steps:
+      'Undo the change that removed {{accounts}} or its JetStream: in the servers’ configuration, followed by a reload, or in the account’s JWT. Streams on disk then come back with their messages. In a cluster, they get a leader again only after you have restarted its servers one after another.\nCopy the store directory of each server, and read its log.\nIf the streams do not come back, restore them from a backup.\nIf they are meant to be gone, close this incident.',
+    avoid: 'Do not restart a server or create the streams again while they are missing.',
+  },
   lostInMove: {
     title_one: '{{subject}} lost data in a change of replicas',
     title_other: '{{subject}} lost data in a change of replicas',

@@ -1,7 +1,8 @@
 /** The texts of findings: see `describeFinding`. Each line of `steps` is a step. */
 export default {
   serverSilent: {
-    title: '{{subject}} is not responding',
+    title_one: '{{subject}} is not responding',
+    title_other: '{{subject}} are not responding',
     evidence: 'No shutdown was announced.',
     risk: 'Its replicas are out of service, and its clients have to reconnect.',
     steps:
@@ -9,7 +10,8 @@ export default {
     avoid: 'Do not remove it from the cluster or wipe its disk.',
   },
   serverAbsent: {
-    title: '{{subject}} is not responding',
+    title_one: '{{subject}} is not responding',
+    title_other: '{{subject}} are not responding',
     evidence: 'It is a peer of the meta group or was seen earlier, and has not responded since Conclave connected.',
     risk: 'Its replicas are out of service. Streams that exist only there may be missing from the lists.',
     steps:
@@ -17,7 +19,8 @@ export default {
     avoid: 'Do not remove it while its disk may still hold the only replica of a stream.',
   },
   serverStopped: {
-    title: '{{subject}} is stopped',
+    title_one: '{{subject}} is stopped',
+    title_other: '{{subject}} are stopped',
     evidence: 'It announced its shutdown.',
     risk: 'Its replicas are out of service.',
     steps:
@@ -25,28 +28,32 @@ export default {
     avoid: 'Do not stop another server until this one is back.',
   },
   serverUnheard: {
-    title: '{{subject}} is not responding',
+    title_one: '{{subject}} is not responding',
+    title_other: '{{subject}} are not responding',
     evidence: 'It is still running and in contact with {{seenBy}}.',
     risk: 'Conclave cannot see its streams, and some clients may not reach them.',
     steps: 'Check the routes to this server.',
     avoid: 'Do not restart or remove it.',
   },
   serverLeaving: {
-    title: '{{subject}} is in lame duck mode',
+    title_one: '{{subject}} is in lame duck mode',
+    title_other: '{{subject}} are in lame duck mode',
     evidence: 'It responds until it exits.',
     risk: 'Its replicas are about to go out of service.',
     steps: 'Wait until it has exited, then start it again.',
     avoid: 'Do not stop another server until this one is back.',
   },
   serverUnhealthy: {
-    title: '{{subject}} is failing its health check',
+    title_one: '{{subject}} is failing its health check',
+    title_other: '{{subject}} are failing their health checks',
     evidence: 'Errors: {{errors}}. The first: {{reason}}',
     risk: 'Its replicas may not store new messages.',
     steps: 'Check its log and disk.\nIf the problem persists, restart it while everything else is healthy.',
     avoid: 'Do not move leaders to it.',
   },
   outOfStorage: {
-    title: '{{subject}} is out of disk space',
+    title_one: '{{subject}} is out of disk space',
+    title_other: '{{subject}} are out of disk space',
     evidence: 'The server has disabled JetStream.',
     risk: 'Its replicas are out of service. JetStream does not recover automatically.',
     steps: 'Free up disk space, then restart the server.',
@@ -69,7 +76,8 @@ export default {
     avoid: 'Do not remove it from the cluster or wipe its disk.',
   },
   restartLoop: {
-    title: '{{subject}} keeps restarting',
+    title_one: '{{subject}} keeps restarting',
+    title_other: '{{subject}} keep restarting',
     evidence: 'Restarts since {{first}}: {{restarts}}. Without an announced shutdown: {{crashes}}.',
     risk: 'Its replicas may never catch up, and each restart disconnects its clients.',
     steps:

@@ -97,19 +97,66 @@ export default {
     title_one: '{{subject}} is not receiving from an upstream',
     title_other: '{{subject}} are not receiving from an upstream',
     evidence: '{{name}} has had no working link to {{upstream}} since at least {{since}}. Last error: {{error}}',
+    uncounted:
+      '{{name}} has stored nothing since at least {{since}}, although it is in contact and messages keep arriving in: {{upstreams}}',
+    inContact:
+      'Messages have not arrived in {{name}} since at least {{since}}, although it is in contact with its upstream. At least {{waiting}} are waiting in: {{upstreams}}',
     risk: 'Its readers get no new messages from there. What the upstream removes in the meantime never arrives.',
     steps:
-      'Check that {{upstream}} exists and has a leader.\nIf it is in another account or domain, check the leaf node connection, and the exports and imports of its API, delivery and flow control subjects. Reload the servers after a change.\nThe next retry can take two minutes. To set up the link again at once, step down the leader of {{name}}. It continues where it stopped.',
+      'The account {{importer}} does not import the service $JS.FC.> from {{exporter}}, so the upstream waits for a reply to its flow control. Export and import it, and reload the servers.\nNo domain of that spelling is known, but {{domain}} has this stream. Set external.api to {{api}}.\nCheck that {{upstream}} exists and has a leader.\nIf it is in another account or domain, check the leaf node connection, and the exports and imports of its API, delivery and flow control subjects. Reload the servers after a change.\nThe next retry can take two minutes. To set up the link again at once, step down the leader of {{name}}. It continues where it stopped.',
     avoid: 'Do not purge either stream. Do not create the upstream again empty: its sequences would no longer match.',
   },
   upstreamMissing: {
     title_one: '{{subject}} reads from a stream that does not exist',
     title_other: '{{subject}} read from streams that do not exist',
     evidence: '{{name}} has the upstream {{upstream}}, and its account has no stream of that name.',
+    elsewhere: '{{name}} looks for {{upstream}} in its own domain, but that stream is in the domain {{domain}}.',
     risk: 'Its readers get no new messages from there. It may hold all that is left of the upstream’s messages.',
     steps:
-      'Check in Activity whether {{upstream}} was deleted, and by whom.\nIf it should exist, restore it from a backup.\nOtherwise remove it from the configuration of {{name}}.',
+      'Set external.api of that upstream to {{api}}. A mirror cannot be edited, so create a new one with that setting.\nCheck in Activity whether {{upstream}} was deleted, and by whom.\nIf it should exist, restore it from a backup.\nOtherwise remove it from the configuration of {{name}}.',
     avoid: 'Do not create a deleted upstream again empty: its sequences would no longer match.',
+  },
+  upstreamSkipped: {
+    title_one: '{{subject}} has lost messages of an upstream',
+    title_other: '{{subject}} have lost messages of their upstreams',
+    evidence:
+      'Between {{since}} and {{last}}, at least {{messages}} were removed before {{name}} had copied them. Upstream: {{upstreams}}. Setting that can have removed them: {{limit}}',
+    risk: 'These messages will never arrive in {{name}}, and the upstream no longer has them.',
+    steps:
+      'On the stream’s page, check that it is copying again.\nHave the messages published again if they are needed.\nRaise the upstream’s {{limit}}, so that it keeps its messages through the longest outage that you expect.\nAn interest stream or work queue does not keep messages for a mirror or source before nats-server 2.14. Upgrade both ends, or use Limits retention for the upstream.\nCheck in Activity whether the upstream was purged, and by whom.',
+    avoid: 'Do not create {{name}} again: it may hold messages that the upstream no longer has.',
+  },
+  upstreamMayBeSkipped: {
+    title_one: '{{subject}} may have lost messages of an upstream',
+    title_other: '{{subject}} may have lost messages of their upstreams',
+    evidence:
+      'Around an outage of the link, {{limit}} removed up to {{messages}} messages that {{name}} may not have had. The servers’ figures do not show how many of them it copied. Upstream: {{upstreams}}',
+    risk: 'Those that it did not copy will never arrive.',
+    steps:
+      'Compare the messages in {{name}} around {{since}} with what was published. A sourced message has its upstream sequence in the header Nats-Stream-Source.\nRaise the upstream’s {{limit}}, so that it keeps its messages through the longest outage that you expect.',
+    avoid: 'Do not create {{name}} again: it may hold messages that the upstream no longer has.',
+  },
+  upstreamDropsSoon: {
+    title_one: '{{subject}} is about to lose messages of an upstream',
+    title_other: '{{subject}} are about to lose messages of their upstreams',
+    evidence:
+      '{{name}} is not copying from {{upstream}}. Messages waiting there, by its last known rate: about {{waiting}}. Its {{limit}} lets it keep them for another {{left}}.',
+    overdue:
+      '{{name}} is not copying from {{upstream}}. By its last known rate, its {{limit}} is already removing messages that were not copied.',
+    risk: 'What the upstream removes before the link works again never arrives.',
+    steps:
+      'Restore the link. Topology shows which site is cut off, and what waits there.\nIf you can reach the upstream’s own site, gain time there: raise its limits, or for an interest stream add a durable consumer.',
+    avoid: 'Do not purge the upstream or create it again.',
+  },
+  upstreamDoubled: {
+    title_one: '{{subject}} seems to store messages twice',
+    title_other: '{{subject}} seem to store messages twice',
+    evidence:
+      '{{name}} listens on subjects that it also gets from {{upstream}}, and stores more than its sources deliver. This began by {{since}}. Stored twice: up to {{messages}}. The subjects: {{subjects}}',
+    risk: 'Its consumers process these messages twice. One that is published during an outage of the link arrives only once.',
+    steps:
+      'Check for pairs of equal messages, of which one has the header Nats-Stream-Source.\nRemove these subjects from {{name}}, or deny them on the leaf node connection with deny_exports.\nIf they are denied already, and {{name}} has publishers of its own on them, choose This is intended.',
+    avoid: 'Do not remove the source: only it delivers what was published during an outage.',
   },
   streamLagging: {
     title_one: '{{subject}} is lagging behind an upstream',
@@ -127,8 +174,9 @@ export default {
       '{{upstream}} was created again or lost messages after {{name}} had read it up to sequence {{position}}. Its last sequence is now {{last}}.',
     risk: 'The upstream’s new messages up to sequence {{position}} are skipped without an error. The old ones may now exist only in {{name}}.',
     steps:
-      'Back up {{name}}.\nCheck in Activity what happened to {{upstream}}, and decide which history to keep.\nTo follow the new upstream, delete {{name}} and create it again.',
-    avoid: 'Do not delete or purge {{name}} before it is backed up.',
+      'Back up {{name}}.\nCheck in Activity what happened to {{upstream}}, and decide which history to keep.\nTo follow the new upstream, create a second mirror under another name and move the readers to it. {{name}} keeps the old history.\nEdit {{name}}: remove this source, and add it again with a filter that it did not have before and that matches the same messages. It then reads the new upstream from the start and keeps all that it holds. Messages after sequence {{position}} that it has copied already arrive again.',
+    avoid:
+      'Do not delete or purge {{name}}: the old messages may exist nowhere else, including those of its other upstreams.',
   },
   streamThreshold: {
     title_one: '{{subject}} has crossed a monitoring threshold',
@@ -139,6 +187,17 @@ export default {
       'On the stream’s page, check its messages, subjects and sources.\nIf the threshold is wrong, change io.nats.monitor.{{setting}} in its metadata, or the installation’s thresholds.',
     avoid: 'Do not change the threshold before you know why it was set.',
   },
+  replicasRemoved: {
+    title_one: '{{subject}} was reduced to one replica',
+    title_other: '{{subject}} were reduced to one replica',
+    evidence: 'The client {{client}} updated {{name}} at {{since}}. Changed: {{fields}}.',
+    polled:
+      '{{name}} lost its other replicas at {{since}}. This Conclave did not ask for that, and does not know who did.',
+    risk: 'Its messages are on one server now, and are lost with that server’s disk. The same update may have removed its limits.',
+    steps:
+      'Open the entry in Activity to see what was changed.\nIf an application declares the stream at its start, give it the whole configuration. An update resets every field that it leaves out.\nRestore the replicas, and with Edit any other setting that was reset.\nIf one replica is enough, choose This is intended.',
+    avoid: 'Do not restart or remove its server until it has its replicas again.',
+  },
   consumerStalled: {
     title_one: '{{subject}} is stalled',
     title_other: '{{subject}} are stalled',
@@ -146,7 +205,7 @@ export default {
       '{{name}} has had no ack for at least {{still}}. Outstanding acks: {{outstanding}} of {{max}}. Redelivered: {{redelivered}}. Unprocessed: {{unprocessed}}.',
     risk: 'Unless a long job or a planned retry is under way, its messages are not being processed. Redeliveries can make it look busy.',
     steps:
-      'Check that its clients are running, and look for errors in their logs.\nLook at the message after its ack floor. If the clients fail on that one, fix them, or have them terminate it.\nIf processing takes longer than ack_wait, raise that with Edit on the consumer’s page, or have the clients send in-progress acks.\nIf the clients do send acks, step down the consumer’s leader.\nLast resort, if no client can process that message: save it and delete it from the stream. It is then lost to every consumer.',
+      'No ack has ever arrived. Check that the user of its clients may publish to $JS.ACK.>, and that an importing account imports that subject.\nCheck that its clients are running, and look for errors in their logs.\nLook at the message after its ack floor. If the clients fail on that one, fix them, or have them terminate it.\nIf processing takes longer than ack_wait, raise that with Edit on the consumer’s page, or have the clients send in-progress acks.\nIf the clients do send acks, step down the consumer’s leader.\nLast resort, if no client can process that message: save it and delete it from the stream. It is then lost to every consumer.',
     avoid: 'Do not purge the stream or re-create the consumer. Raising max_ack_pending only postpones the stall.',
   },
   consumerUnbound: {

@@ -245,6 +245,8 @@ export default {
     consumers_other:
       '{{count}} consumers have no leader, or have a replica that is behind or has not reported: {{consumers}}.',
     noMetaLeader: 'The meta group has no leader.',
+    standalone:
+      'This server runs JetStream alone, so all its streams are unavailable while it is stopped. Choose a time at which its clients can wait, and stop it yourself.',
     noSpareVote: 'The meta group has no fault tolerance left. Peers responding: {{have}} of {{of}}; quorum: {{need}}.',
     late: 'Waiting for a late response from {{servers}}.',
     silent_one: '{{servers}} is not responding or is not in contact with the meta leader.',

@@ -112,6 +112,7 @@ export default {
   reading: {
     chip: 'Loading streams: {{share}}',
     uncounted: 'Loading streams',
+    soFar: 'More are loading',
     rest: 'Some accounts are still loading. Counts and lists are incomplete until they finish.',
     none: 'Streams are still loading.',
     consumers: 'Loading consumers: {{read}} of {{of}}',

@@ -112,7 +112,7 @@ export default {
       evidence: 'These servers run JetStream alone or as a pair.',
       risk: 'Every restart is an outage.',
       steps:
-        'Back up the streams.\nRun a cluster of three or five servers, and give the streams three replicas. On an edge leaf node, one server may be intended.',
+        'Back up the streams. A standalone server that joins a cluster deletes its streams about 30 seconds after its start.\nRun a cluster of three or five servers, restore the streams there, and give them three replicas. On an edge leaf node, one server may be intended.',
     },
     spaceInName: {
       title: 'A name contains a space',

@@ -41,6 +41,7 @@ export default {
     objects: 'Object stores',
     lag: 'Replica lag',
     topology: 'Topology',
+    flows: 'Flows between sites',
     activity: 'Activity',
     walls: 'Walls',
     report: 'Report',

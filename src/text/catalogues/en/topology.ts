@@ -3,6 +3,7 @@ export default {
   title: 'Topology',
   lead: 'Routes, gateways and leaf nodes, as reported by both ends.',
   drawing: 'Servers and links',
+  subject: 'What to show',
   view: 'View',
   graph: 'Graph',
   matrixTab: 'Matrix',
@@ -84,6 +85,8 @@ export default {
   reporting: 'Servers reporting',
   ofCount: '{{have}} / {{of}}',
   headline: {
+    withoutHub_one: '{{count}} server has a leaf node remote that is not connected.',
+    withoutHub_other: '{{count}} servers have leaf node remotes that are not connected.',
     allUp: 'All routes, gateways and leaf nodes are up.',
     missing_one: '{{count}} link is missing.',
     missing_other: '{{count}} links are missing.',

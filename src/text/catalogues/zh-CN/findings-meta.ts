@@ -63,7 +63,7 @@ export default {
     avoid: '若其磁盘上存有所需流的唯一副本，不要移除它。',
   },
   metaPeerBehind: {
-    title: '{{subject}} 落后于元数据组领导者',
+    title_other: '{{subject}} 落后于元数据组领导者',
     evidence: '据 {{leader}} 报告，它缺少的 Raft 日志条目数：{{entries}}。',
     risk: '它未应用对流和消费者的最新更改，也无法接任领导者。',
     steps:
@@ -71,7 +71,7 @@ export default {
     avoid: '不要停止其他对等节点。',
   },
   metaNotPeer: {
-    title: '{{subject}} 在元数据组之外运行 JetStream',
+    title_other: '{{subject}} 在元数据组之外运行 JetStream',
     evidence: '元数据组领导者 {{leader}} 未将其列为对等节点。',
     risk: '它没有投票权，也不会获得新副本。已移除但仍在运行的服务器约五分钟后可能重新加入。',
     steps:
@@ -165,6 +165,14 @@ export default {
     steps:
       '确认叶子节点是否在运行。\n在其日志中查找连接、TLS 和授权错误。\n若它已退役，请将此问题静音，直到 Conclave 不再等待它（默认一天后）。',
     avoid: '不要删除依赖它的镜像和源：它恢复后会自动追赶。',
+  },
+  leafRemoteDown: {
+    title_other: '{{subject}} 未连接到其中心集群',
+    evidence: '已连接的叶子节点远端：{{connected}}/{{remotes}}。未连接：{{addresses}}，涉及账户 {{accounts}}。',
+    risk: '其客户端与中心集群断开，跨该连接的镜像和源收不到任何消息。',
+    steps:
+      '在其日志中查找连接、TLS 和授权错误。\n确认有中心集群在 {{addresses}} 上监听，且该远端的凭据有效。\n该远端用于系统账户，因此在它连接之前，此集群的对等节点都是观察者，不会选出元数据组领导者。若要脱离中心集群运行，请为集群设置自己的 JetStream 域，并设置 extension_hint: no_extend。\n如果该远端是有意禁用的，请选择“这符合预期”。',
+    avoid: '不要移除对等节点，也不要删除镜像和源：连接恢复后它们会自行恢复。',
   },
   missingUnnamed:
     '{{have}}/{{of}} 可用，需要 {{need}}。没有服务器报告其余节点的名称：请对照“服务器”页面与配置中的路由。',

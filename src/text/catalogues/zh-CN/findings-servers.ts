@@ -1,6 +1,6 @@
 export default {
   serverSilent: {
-    title: '{{subject}} 无响应',
+    title_other: '{{subject}} 无响应',
     evidence: '未通告关闭。',
     risk: '其副本无法提供服务，其客户端必须重新连接。',
     steps:
@@ -8,7 +8,7 @@ export default {
     avoid: '不要将其从集群移除，也不要清空其磁盘。',
   },
   serverAbsent: {
-    title: '{{subject}} 无响应',
+    title_other: '{{subject}} 无响应',
     evidence: '它是元数据组的对等节点或此前出现过，但自 Conclave 连接以来从未响应。',
     risk: '其副本无法提供服务。仅存在于其上的流可能不会出现在列表中。',
     steps:
@@ -16,7 +16,7 @@ export default {
     avoid: '若其磁盘上可能还存有某个流的唯一副本，不要移除它。',
   },
   serverStopped: {
-    title: '{{subject}} 已停止',
+    title_other: '{{subject}} 已停止',
     evidence: '已通告关闭。',
     risk: '其副本无法提供服务。',
     steps:
@@ -24,28 +24,28 @@ export default {
     avoid: '此服务器恢复前，不要停止其他服务器。',
   },
   serverUnheard: {
-    title: '{{subject}} 无响应',
+    title_other: '{{subject}} 无响应',
     evidence: '仍在运行，且与 {{seenBy}} 保持联系。',
     risk: 'Conclave 看不到其上的流，部分客户端可能也无法访问。',
     steps: '请检查到此服务器的路由。',
     avoid: '不要重启或移除它。',
   },
   serverLeaving: {
-    title: '{{subject}} 处于跛脚鸭模式',
+    title_other: '{{subject}} 处于跛脚鸭模式',
     evidence: '退出前仍会响应。',
     risk: '其副本即将停止服务。',
     steps: '请等待其退出，然后重新启动。',
     avoid: '此服务器恢复前，不要停止其他服务器。',
   },
   serverUnhealthy: {
-    title: '{{subject}} 未通过健康检查',
+    title_other: '{{subject}} 未通过健康检查',
     evidence: '错误数：{{errors}}。第一个：{{reason}}',
     risk: '其副本可能无法存储新消息。',
     steps: '请检查其日志和磁盘。\n若问题持续，请在其他部分均健康时重启它。',
     avoid: '不要把领导者迁到它上面。',
   },
   outOfStorage: {
-    title: '{{subject}} 的磁盘已满',
+    title_other: '{{subject}} 的磁盘已满',
     evidence: '服务器已停用 JetStream。',
     risk: '其副本无法提供服务。JetStream 不会自动恢复。',
     steps: '请释放磁盘空间，然后重启服务器。',
@@ -68,7 +68,7 @@ export default {
     avoid: '不要将其从集群移除，也不要清空其磁盘。',
   },
   restartLoop: {
-    title: '{{subject}} 反复重启',
+    title_other: '{{subject}} 反复重启',
     evidence: '自 {{first}} 以来重启 {{restarts}} 次，其中 {{crashes}} 次未通告关闭。',
     risk: '其副本可能永远无法追上，且每次重启都会断开其客户端。',
     steps:

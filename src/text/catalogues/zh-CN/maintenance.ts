@@ -216,6 +216,8 @@ export default {
     run: '有任务正在更改流：{{done}}/{{of}}。',
     consumers_other: '{{count}} 个消费者没有领导者，或有副本尚未确认同步：{{consumers}}。',
     noMetaLeader: '元数据组没有领导者。',
+    standalone:
+      '此服务器独立运行 JetStream，因此在它停止期间，其所有流都不可用。请选择客户端可以等待的时间，自行停止它。',
     noSpareVote: '元数据组已无容错能力。有响应的对等节点：{{have}}/{{of}}；法定人数：{{need}}。',
     late: '正在等待 {{servers}} 迟到的响应。',
     silent_other: '{{servers}} 无响应，或与元数据组领导者失去联系。',

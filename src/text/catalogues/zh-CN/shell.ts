@@ -38,6 +38,7 @@ export default {
     objects: '对象存储',
     lag: '副本滞后',
     topology: '拓扑',
+    flows: '站点间的数据流',
     activity: '活动',
     walls: '监控大屏',
     report: '报告',

@@ -2,6 +2,7 @@ export default {
   title: '拓扑',
   lead: '两端服务器报告的路由、网关和叶子节点。',
   drawing: '服务器和链路',
+  subject: '显示内容',
   view: '视图',
   graph: '拓扑图',
   matrixTab: '矩阵',
@@ -80,6 +81,7 @@ export default {
   reporting: '已报告的服务器',
   ofCount: '{{have}} / {{of}}',
   headline: {
+    withoutHub_other: '{{count}} 台服务器有未连接的叶子节点远端。',
     allUp: '所有路由、网关和叶子节点均正常。',
     missing_other: '{{count}} 条链路缺失。',
     oneWay_other: '{{count}} 条链路只有一端报告。',

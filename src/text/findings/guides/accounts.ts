@@ -9,5 +9,5 @@ export const accountGuides: Guides<(typeof accountCodes)[number]> = {
   userJwtExpiring: () => [screens('clients')],
   userJwtExpired: () => [screens('clients')],
   signInsFailing: () => [screens('activity')],
-  signInsRefused: () => [screens('activity')],
+  signInsRefused: ({ values }) => ['waited' in values ? [] : null, screens('activity')],
 };

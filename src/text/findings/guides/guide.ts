@@ -21,6 +21,8 @@ export type StepAid =
   /** A link to the replacement of a server that is down. */
   | { readonly kind: 'replace'; readonly target: PeerTarget }
   | { readonly kind: 'screen'; readonly screen: GuideScreen }
+  /** A link to an entry of the activity. */
+  | { readonly kind: 'event'; readonly id: string }
   /** A link to the page of a server, stream or consumer. */
   | { readonly kind: 'page'; readonly part: ClusterPart; readonly name: string };
 
@@ -34,6 +36,7 @@ export type GuideScreen =
   | 'lag'
   | 'meta'
   | 'topology'
+  | 'flows'
   | 'activity';
 
 /**

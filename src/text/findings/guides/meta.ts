@@ -22,4 +22,5 @@ export const metaGuides: Guides<(typeof metaCodes)[number]> = {
   linkCongested: () => [screens('clients'), screens('topology')],
   gatewayMissing: () => [screens('topology')],
   leafMissing: () => [screens('topology')],
+  leafRemoteDown: (finding) => [host('log', subjectServers(finding)), [], 'isObserver' in finding.values ? [] : null],
 };

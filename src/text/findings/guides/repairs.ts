@@ -101,6 +101,8 @@ export const repairGuides: Guides<FindingCode> = {
   },
 
   streamStalled: (finding) => [
+    'exporter' in finding.values ? [] : null,
+    'domain' in finding.values ? pages(finding) : null,
     firstStream(finding).flatMap((stream) => streamCli('stream info', stream)),
     screens('topology'),
     subjectStreams(finding).flatMap(stepDown),
@@ -108,6 +110,7 @@ export const repairGuides: Guides<FindingCode> = {
   consumerStalled(finding) {
     const consumers = subjectConsumers(finding);
     return [
+      'acks' in finding.values ? [] : null,
       screens('clients'),
       consumers.slice(0, 1).flatMap((consumer) => consumerCli('consumer info', consumer)),
       pages(finding),

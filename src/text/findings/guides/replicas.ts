@@ -3,11 +3,14 @@ import { host, namedServers, pages, repair, screens, subjectStreams } from './ai
 import type { Guides } from './guide';
 
 export const replicaGuides: Guides<(typeof replicaCodes)[number]> = {
-  streamsDropped: (finding) => [
-    [],
+  streamsDropped: (finding) =>
+    'storage' in finding.values
+      ? []
+      : [[], host('log', namedServers(finding, 'servers')), screens('streams'), screens('expected')],
+  streamsVanished: (finding) => [
+    'accounts' in finding.values ? screens('accounts') : null,
     host('log', namedServers(finding, 'servers')),
     screens('streams'),
-    screens('expected'),
   ],
   lostInMove: (finding) => [pages(finding)],
   temporarySettings: (finding) => [[], pages(finding)],

@@ -1,9 +1,12 @@
+import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import type { workCodes } from '../../../domain/cluster/diagnosis/work/codes';
 import { consumerCli, pages, repair, screens, streamCli, subjectConsumers, subjectStreams } from './aids';
 import type { Guide, Guides } from './guide';
 
 const onItsPage: Guide = (finding) => [pages(finding)];
 const thenOnItsPage: Guide = (finding) => [[], pages(finding)];
+const replicated = (finding: Finding) =>
+  subjectStreams(finding).flatMap((stream) => repair({ kind: 'streamScale', stream, replicas: 3 }));
 const consumerGone: Guide = (finding) => [screens('activity'), pages(finding)];
 
 export const workGuides: Guides<(typeof workCodes)[number]> = {
@@ -19,7 +22,27 @@ export const workGuides: Guides<(typeof workCodes)[number]> = {
   consumerAhead: thenOnItsPage,
   streamConsumerLimit: onItsPage,
   ephemeralLeak: () => [screens('activity')],
-  upstreamMissing: () => [screens('activity')],
+  upstreamMissing: (finding) =>
+    'domain' in finding.values ? [pages(finding), null, null, null] : [null, screens('activity')],
+  upstreamRecreated: ({ values }) => [
+    [],
+    screens('activity'),
+    ...(values['kind'] === 'source' ? [null, []] : [[], null]),
+  ],
+  upstreamSkipped(finding) {
+    const { limit } = finding.values;
+    const isLimit = typeof limit === 'string' && limit !== 'retention';
+    return [
+      pages(finding),
+      [],
+      isLimit ? [] : null,
+      limit === 'retention' ? [] : null,
+      isLimit ? null : screens('activity'),
+    ];
+  },
+  upstreamMayBeSkipped: onItsPage,
+  upstreamDropsSoon: () => [screens('flows')],
+  upstreamDoubled: onItsPage,
   streamLagging: () => [screens('topology')],
   consumerUnbound: () => [screens('clients')],
   consumerNoPulls: () => [screens('clients')],
@@ -31,10 +54,15 @@ export const workGuides: Guides<(typeof workCodes)[number]> = {
   consumerBehind: onItsPage,
   consumerMaxDeliver: onItsPage,
   streamNoLimit: thenOnItsPage,
-  streamSingleReplica: (finding) => [
-    [],
-    subjectStreams(finding).flatMap((stream) => repair({ kind: 'streamScale', stream, replicas: 3 })),
-  ],
+  streamSingleReplica: (finding) => [[], replicated(finding)],
+  replicasRemoved(finding) {
+    const { event } = finding.values;
+    return [
+      typeof event === 'string' ? [{ kind: 'event', id: event }] : [],
+      [],
+      [...replicated(finding), ...pages(finding)],
+    ];
+  },
   streamManySubjects: (finding) => [subjectStreams(finding).flatMap((one) => streamCli('stream subjects', one))],
   streamManyConsumers: onItsPage,
   consumerSingleReplica: thenOnItsPage,

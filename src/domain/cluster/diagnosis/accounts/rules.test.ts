@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at, streamConfig } from '../../../../testing/builders';
 import { Replay } from '../../../../testing/replay';
+import { englishTranslator } from '../../../../testing/messages';
+import { describeFinding } from '../../../../text/findings/finding-text';
 import { ruleTable, Watch, type ClusterState, type RuleCase } from '../../../../testing/rule-table';
 import { accountId, domainName } from '../../../base/ids';
 import { localMs } from '../../../base/time';
@@ -255,6 +257,17 @@ const cases: readonly RuleCase[] = [
 ];
 
 ruleTable(cases, accountRules);
+
+it.each([
+  [2001, /^Check that your auth callout service is running/],
+  [3, /^Open Activity/],
+])('the first step for one user who is refused after %i ms', async (waited, step) => {
+  const watch = new Watch(accountRules).keep(
+    refusing(1100, () => ({ waited }), false),
+    minute,
+  );
+  expect(describeFinding(await englishTranslator(), watch.find('signInsRefused')!).steps[0]).toMatch(step);
+});
 
 it('keeps one finding while an account fills up', () => {
   const watch = new Watch().keep(storing(95 * MiB), minute);

@@ -53,6 +53,10 @@ function within(refusals: readonly RefusedSignIn[], time: DurationMs, { model }:
   return refusals.filter(({ at }) => Math.abs(model.now - at) <= time);
 }
 
+function isSlow({ waited }: RefusedSignIn): boolean {
+  return waited !== null && waited >= longWait && waited <= longestWait;
+}
+
 /** `null`: there is no sign of that. Clients give up, so a raised finding stays without further refusals. */
 function calloutDown(
   recent: readonly RefusedSignIn[],
@@ -60,7 +64,7 @@ function calloutDown(
   input: RuleInput,
 ): readonly RuleResult[] | null {
   const refusals = isRaised ? recent : within(recent, minute, input);
-  const slow = refusals.filter(({ waited }) => waited !== null && waited >= longWait && waited <= longestWait);
+  const slow = refusals.filter(isSlow);
   const [first] = slow;
   if (first === undefined || slow.length < Math.max(minSlow, refusals.length / 2)) return null;
   if (Math.max(byUser(slow).size, addressesOf(slow).length) < severalUsers) return null;
@@ -102,6 +106,8 @@ function ofEachUser(recent: readonly RefusedSignIn[], window: DurationMs, input:
     if (refusals.length < limit * (input.isRaised(id) ? 0.8 : 1)) return [];
     const isConstant =
       within(refusals, minute, input).length >= thresholdFor(input.thresholds, 'refused-sign-ins-critical');
+    const slow = refusals.filter(isSlow);
+    const lacksCallout = 2 * slow.length > refusals.length && input.hasCalloutService()?.value === false;
     return bad({
       id,
       code: 'signInsRefused',
@@ -111,6 +117,7 @@ function ofEachUser(recent: readonly RefusedSignIn[], window: DurationMs, input:
       values: {
         ...{ user, refused: refusals.length, window: { duration: window }, addresses: addressesOf(refusals) },
         last: { time: refusals.at(-1)?.at ?? input.model.now },
+        ...(lacksCallout && { waited: { duration: slow[0]?.waited ?? 0 } }),
       },
       since: refusals[0]?.at ?? null,
     });

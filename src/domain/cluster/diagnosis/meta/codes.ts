@@ -20,4 +20,5 @@ export const metaCodes = [
   'linkCongested',
   'gatewayMissing',
   'leafMissing',
+  'leafRemoteDown',
 ] as const;

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { aCluster, at, type TestCluster } from '../../../../testing/builders';
 import { ruleTable, Watch, type ClusterState, type PolledMoment, type RuleCase } from '../../../../testing/rule-table';
 import { TestTopology } from '../../../../testing/topology';
+import type { VarzReply } from '../../../replies/servers';
 import { groupByCause } from '../causes';
 import { metaRules } from './rules';
 
@@ -41,6 +42,14 @@ const expectsLeafs =
     ...state(ms, elapsed),
     sources: { thresholds: { 'leaf-expected-after': 0 } },
   });
+
+const withRemote =
+  (state: Polls): Polls =>
+  (ms, elapsed) => {
+    const remotes = [{ account: 'SYS', addresses: ['hub:7422'] }];
+    const value = [{ server: three.info('n1', ms), remotes, meta: null } as unknown as VarzReply];
+    return { ...state(ms, elapsed), sources: { varz: { asOf: at(ms), value } } };
+  };
 
 const cases: readonly RuleCase[] = [
   {
@@ -174,6 +183,16 @@ const cases: readonly RuleCase[] = [
       'one that is back under a new name': expectsLeafs(calmly(three, mesh.join('leaf', 'shop-7f9c', 'n1'))),
       'one that was connected only briefly': calmly(three, mesh),
     },
+    clearsWithin: 100_000,
+  },
+  {
+    code: 'leafRemoteDown',
+    severity: 'P2',
+    says: 'n1 has not reached its hub | Leaf node remotes connected: 0 of 1. Not connected: hub:7422, for the accounts SYS.',
+    good: withRemote(calmly(three, mesh.join('leaf', 'n1', 'hub'))),
+    bad: withRemote(calmly(three, mesh)),
+    unknown: withRemote(calmly(three.kill('n1').withMetaLeader('n2'), mesh)),
+    harmless: { 'a server without remotes': calmly(three, mesh) },
     clearsWithin: 100_000,
   },
 ];

@@ -3,6 +3,7 @@ import { isStuck } from '../../raft/leadership';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import { metaSubject } from '../subjects';
 import { electionCauses } from './meta-causes';
+import { remoteDownId } from './missing-remotes';
 
 /** A leader transfer takes about 2 s, so gaps up to this are normal. */
 const normalGap: DurationMs = 5_000;
@@ -22,7 +23,11 @@ export const metaLeaderless: FindingRule = ({ model }) =>
       code: 'metaLeaderless',
       severity: isStuck(leadership, now) ? 'P1' : 'P2',
       subjects: [metaSubject(domain)],
-      causedBy: electionCauses(model, meta),
+      // The peers of a cluster that extends a hub are observers until they have reached it.
+      causedBy: [
+        ...electionCauses(model, meta),
+        ...meta.peers.flatMap(({ server }) => (server ? remoteDownId(server) : [])),
+      ],
       values: {
         last: leadership.last ?? [],
         have: quorum.have ?? 0,

@@ -20,7 +20,7 @@ interface SeenLeaf {
 }
 
 /**
- * A leaf node that had been connected for some time is connected to no hub. No server reports which leaf nodes should
+ * A leaf node that had been connected for some time is connected to no hub. No hub reports which leaf nodes should
  * exist, so they are remembered. There may be thousands: only those in the system account, which are servers of the
  * model, have a finding each.
  */

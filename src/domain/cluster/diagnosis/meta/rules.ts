@@ -3,6 +3,7 @@ import { apiQueue } from './api-queue';
 import { brokenRoutes } from './broken-routes';
 import { missingGateways } from './missing-gateways';
 import { missingLeafs } from './missing-leafs';
+import { missingRemotes } from './missing-remotes';
 import { metaLeaderless } from './meta-leaderless';
 import { metaLeaderUnstable } from './meta-leader-unstable';
 import { metaNoQuorum } from './meta-no-quorum';
@@ -16,6 +17,6 @@ import { linkCongested, routeSlow } from './slow-links';
 export function metaRules(): readonly ScheduledRule[] {
   const urgent = [metaLeaderless, metaNoQuorum, metaOneShort, metaRescue, metaSplit, metaLeaderUnstable(), apiQueue];
   const peers = [metaPeerGone, metaPeerBehind, metaNotPeer, metaSizeWrong, metaSnapshotSlow, metaLogLarge];
-  const links = [routeSlow, linkCongested, missingGateways(), missingLeafs()];
+  const links = [routeSlow, linkCongested, missingGateways(), missingLeafs(), missingRemotes];
   return [...[...urgent, brokenRoutes()].map(everyPoll), ...[...peers, ...links].map(slowly)];
 }

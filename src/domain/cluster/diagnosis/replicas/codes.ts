@@ -7,6 +7,7 @@ export const replicaCodes = [
   'streamsDropped',
   'streamRewound',
   'lostInMove',
+  'streamsVanished',
   'clusterUnrecognised',
   'consumerUnavailable',
   'consumerLeaderless',

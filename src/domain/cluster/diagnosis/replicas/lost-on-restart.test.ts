@@ -3,14 +3,14 @@ import { at } from '../../../../testing/builders';
 import { disconnected, threeServers, withOrders } from '../../../../testing/replica-states';
 import { ruleTable, Watch } from '../../../../testing/rule-table';
 import { streamsIn } from '../../inventory/inventory';
-import { isHeld, type LossCode } from '../../losses/loss';
+import { isHeld, type Loss, type LossCode } from '../../losses/loss';
 import { advanceIncidents } from '../incident-board';
 import type { RuleSources } from '../rule-input';
 import { replicaRules } from './rules';
 
 const before = streamsIn(new Watch().keep(withOrders, 2000).replay.picture.inventory).filter(isHeld);
-const lost = (code: LossCode) =>
-  before.map((held) => ({ code, held, servers: held.holders, at: at(0), messages: 60, isPartial: false }));
+const lost = (code: LossCode, cause?: Loss['cause']) =>
+  before.map((held) => ({ code, cause, held, servers: held.holders, at: at(0), messages: 60, isPartial: false }));
 const knowing =
   (sources: Partial<RuleSources>, cluster = threeServers) =>
   (ms: number) => ({ observations: cluster.poll(ms), sources });
@@ -35,6 +35,19 @@ ruleTable(
       code: 'lostInMove',
       says: /^APP \/ ORDERS lost data in a change of replicas \| Messages missing: at least 60, on n1, n2, n3\./,
       bad: knowing({ losses: lost('lostInMove') }),
+    },
+    {
+      ...common,
+      code: 'streamsVanished',
+      says: /^APP \/ ORDERS has vanished from running servers \| The servers no longer run JetStream for APP\./,
+      bad: knowing({ losses: lost('streamsVanished', 'accountOff') }),
+    },
+    {
+      ...common,
+      code: 'streamRewound',
+      when: 'in memory',
+      says: /\| Messages that a consumer had not processed: at least 60\./,
+      bad: knowing({ losses: lost('streamRewound', 'inMemory') }),
     },
     {
       ...common,

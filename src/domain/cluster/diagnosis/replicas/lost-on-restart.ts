@@ -25,6 +25,7 @@ function report(losses: readonly Loss[], model: ClusterModel): readonly RuleResu
   const [first, ...others] = new Map(sorted.map(({ held }) => [keyOfHeld(held), subjectOf(held)])).values();
   if (latest === undefined || first === undefined) return [];
   const consumers = sorted.flatMap((loss) => loss.consumers ?? []).slice(0, maxNamed);
+  const accounts = [...new Set(sorted.flatMap(({ cause, held }) => (cause === 'accountOff' ? held.accountName : [])))];
   return bad({
     id: lossFindingId(latest),
     code: latest.code,
@@ -36,6 +37,8 @@ function report(losses: readonly Loss[], model: ClusterModel): readonly RuleResu
       messages: losses.reduce((sum, { messages }) => sum + messages, 0),
       streams: holdings(sorted.map(({ held }) => held)),
       ...(consumers.length > 0 && { consumers }),
+      ...(accounts.length > 0 && { accounts }),
+      ...(losses.every(({ cause }) => cause === 'inMemory') && { storage: 'memory' }),
     },
     raiseAfter: 1,
   });
@@ -61,7 +64,7 @@ export const clusterUnrecognised: FindingRule = ({ model, unrecognised }) => {
 
 /** The restart, if its servers are still running. */
 function beginOf({ code, at, servers }: Loss, model: ClusterModel): LocalMs {
-  if (code === 'lostInMove') return at;
+  if (code === 'lostInMove' || code === 'streamsVanished') return at;
   return localMs(Math.min(at, ...servers.map((name) => model.servers.get(name)?.upSince ?? at)));
 }
 

@@ -123,7 +123,15 @@ export const readinessItems = [
   }),
   item('links', {
     sources: ['servers', 'links'],
-    codes: ['routeMissing', 'routeOneWay', 'routeSlow', 'linkCongested', 'gatewayMissing', 'leafMissing'],
+    codes: [
+      'routeMissing',
+      'routeOneWay',
+      'routeSlow',
+      'linkCongested',
+      'gatewayMissing',
+      'leafMissing',
+      'leafRemoteDown',
+    ],
   }),
   item('availability', {
     sources: ['streams', 'consumers'],
@@ -138,7 +146,10 @@ export const readinessItems = [
       'apiUnavailable',
     ],
   }),
-  item('replication', { sources: ['streams', 'consumers'], codes: ['streamSingleReplica', 'consumerSingleReplica'] }),
+  item('replication', {
+    sources: ['streams', 'consumers'],
+    codes: ['replicasRemoved', 'streamSingleReplica', 'consumerSingleReplica'],
+  }),
   item('replicas', {
     sources: ['streams', 'replicas'],
     minutes: 6,
@@ -184,7 +195,16 @@ export const readinessItems = [
   item('upstreams', {
     sources: ['streams'],
     minutes: 3,
-    codes: ['streamStalled', 'upstreamMissing', 'streamLagging', 'upstreamRecreated'],
+    codes: [
+      'streamStalled',
+      'upstreamMissing',
+      'streamLagging',
+      'upstreamRecreated',
+      'upstreamSkipped',
+      'upstreamMayBeSkipped',
+      'upstreamDropsSoon',
+      'upstreamDoubled',
+    ],
   }),
   item('consumers', {
     sources: ['streams', 'consumers'],
@@ -211,6 +231,7 @@ export const readinessItems = [
       'streamsDropped',
       'streamRewound',
       'lostInMove',
+      'streamsVanished',
       'clusterUnrecognised',
       'messagesDiscarded',
       'consumerExpiring',

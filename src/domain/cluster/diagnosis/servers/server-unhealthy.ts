@@ -1,5 +1,6 @@
 import { streamKey } from '../../../base/ids';
 import type { HealthError } from '../../../replies/servers';
+import { vanishedId } from '../../losses/loss';
 import type { ClusterModel, ServerModel } from '../../model/cluster-model';
 import { isUnhealthy } from '../../model/health';
 import { isInService, isOutOfService } from '../../model/presence';
@@ -25,7 +26,7 @@ export const serverUnhealthy: FindingRule = (input) => {
       code: 'serverUnhealthy',
       severity: 'P2',
       subjects: [serverSubject(name)],
-      causedBy: [serverDownId(name), routeBrokenId(server.cluster)],
+      causedBy: [serverDownId(name), routeBrokenId(server.cluster), vanishedId(server.domain)],
       values: { reason: { text: errors[0].text }, errors: errors.length },
       since: health.since,
       raiseAfter: 1,

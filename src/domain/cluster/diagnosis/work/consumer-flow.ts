@@ -2,7 +2,7 @@ import { approximate } from '../../../base/count';
 import { serverMs, type DurationMs, type LocalMs } from '../../../base/time';
 import { toLocalTime } from '../../facts/stamp';
 import type { ConsumerModel, StreamModel } from '../../model/cluster-model';
-import { isLeftOver, isLongLived, isMqttSession, longestWait } from '../../model/consumer-plan';
+import { isLeftOver, isLongLived, isOfCopy, isMqttSession, longestWait } from '../../model/consumer-plan';
 import { isAtMaxAckPending } from '../../model/delivery';
 import type { FindingCode } from '../codes';
 import type { FindingValue, Severity } from '../finding';
@@ -99,7 +99,7 @@ function unbound(one: FlowCase, { activeAt }: Progress): Verdict | null {
     deliverGroup: typeof group === 'string' && group !== '' ? [group] : [],
   };
   // The consumer of a mirror or source is made to wait for it, and that stream has a finding of its own.
-  const severity = config.ackPolicy === 'flow_control' ? 'P3' : 'P2';
+  const severity = isOfCopy(config) ? 'P3' : 'P2';
   return { code: 'consumerUnbound', severity, values, since: activeAt };
 }
 
@@ -119,7 +119,9 @@ function stalled(one: FlowCase, progress: Progress): Verdict | null {
   if (ackedAt === null || one.row.delivery === 'unbound') return null;
   const still = one.stamp.at - ackedAt;
   const severity = isBlocked(one.row) ? blockedSeverity(one, still) : repeatingSeverity(one, still, progress);
-  const values = { still: { duration: still }, ...figuresOf(one) };
+  const { consumerSeq, lastActive } = one.row.ackFloor;
+  const acks = consumerSeq === 0 && lastActive === null && { acks: 0 };
+  const values = { still: { duration: still }, ...acks, ...figuresOf(one) };
   return severity && { code: 'consumerStalled', severity, values, since: ackedAt };
 }
 

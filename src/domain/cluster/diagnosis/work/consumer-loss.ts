@@ -5,7 +5,7 @@ import type { DurationMs, LocalMs } from '../../../base/time';
 import type { ConsumerLedger } from '../../balance/consumer-ledger';
 import { isRecent, type LossSpell } from '../../balance/spell';
 import type { ConsumerModel } from '../../model/cluster-model';
-import { isLeftOver, isLongLived, isMqttSession, longestWait } from '../../model/consumer-plan';
+import { isLeftOver, isLongLived, isMqttSession, isOfCopy, longestWait } from '../../model/consumer-plan';
 import { compareSeverity } from '../finding';
 import type { FindingRule } from '../finding-rule';
 import { byConsumer, isRemoval, type AdvisoriesOf } from './advisories';
@@ -35,6 +35,8 @@ export function consumerLoss(): FindingRule {
     const ledger = sources.balances.consumerLedgers.get(row.key);
     if (ledger === undefined) return 'unknown';
     if (isLeftOver(row, stamp.time)) return null;
+    // A mirror or source that is compared with this stream has findings of its own.
+    if (isOfCopy(ledger.latest.config) && sources.balances.copies.isCopied(stream.key, one.model)) return null;
     if (ledger.ahead > 0) return ahead(one, ledger.ahead);
     const [soon, now] = [threatened(one, ledger), lost(one, ledger, ledger.lost) ?? overtaken(one, ledger, removalsOf)];
     const worst = now === null || (soon !== null && compareSeverity(soon.severity, now.severity) < 0) ? soon : now;

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { at } from '../../../../testing/builders';
+import { englishTranslator } from '../../../../testing/messages';
+import { describeFinding } from '../../../../text/findings/finding-text';
 import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
 import {
   busy,
@@ -374,4 +376,12 @@ it('a short max_age is judged by the stream’s latest report, although its cons
     },
   }));
   expect(new Watch(workRules).keep(state, 330_000).find('consumerExpiring')?.severity).toBe('P1');
+});
+
+it.each([
+  [{ consumerSeq: 0, streamSeq: 0, lastActive: null }, /^No ack has ever arrived.*\$JS\.ACK\.>/],
+  [position(5, 0), /^Check that its clients are running/],
+])('the first step for a stalled consumer with the ack floor %j', async (ackFloor, step) => {
+  const watch = new Watch(workRules).keep(consumer({ ...blocked, ackFloor }, { maxAckPending: 5 }), 180_000);
+  expect(describeFinding(await englishTranslator(), watch.find('consumerStalled')!).steps[0]).toMatch(step);
 });

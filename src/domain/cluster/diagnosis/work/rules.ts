@@ -3,12 +3,15 @@ import { configurationAdvice } from './advice';
 import { consumerFlow } from './consumer-flow';
 import { consumerLoss } from './consumer-loss';
 import { maxDeliver } from './max-deliver';
+import { replicasRemoved } from './replicas-removed';
 import { consumerThresholds, streamThresholds } from './set-thresholds';
 import { streamLimits } from './stream-limits';
 import { outOfReach } from './stream-reach';
 import { consumerCount, streamWithoutConsumer } from './stream-readers';
+import { upstreamLag } from './upstream-lag';
+import { upstreamDoubled, upstreamDropsSoon, upstreamSkipped } from './upstream-loss';
 import { upstreamRecreated } from './upstream-recreated';
-import { upstreamLag, upstreamStalled } from './upstreams';
+import { upstreamStalled } from './upstreams';
 
 export function workRules(): readonly ScheduledRule[] {
   const slow = [
@@ -18,6 +21,10 @@ export function workRules(): readonly ScheduledRule[] {
     consumerCount(),
     upstreamLag(),
     upstreamRecreated(),
+    upstreamSkipped(),
+    upstreamDropsSoon(),
+    upstreamDoubled(),
+    replicasRemoved(),
     streamThresholds(),
     consumerFlow(),
     consumerLoss(),

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { at } from '../../../../testing/builders';
 import { ruleTable, Watch, type RuleCase } from '../../../../testing/rule-table';
 import {
   link,
@@ -10,6 +11,7 @@ import {
   worker,
   type WorkChange,
 } from '../../../../testing/work-states';
+import { accountId, domainName, streamKey, streamName } from '../../../base/ids';
 import type { ReportedStreamConfig, SourceFacts } from '../../../replies/jsz';
 import type { Observation } from '../../../replies/observation';
 import { workRules } from './rules';
@@ -45,7 +47,30 @@ const leaking = (waiting: number) =>
     S: { config: quickLeak, consumers: ephemerals(Math.min(12, 5 + Math.floor(elapsed / 20_000)), waiting) },
   }));
 
+const removal = { event: 'e1', at: at(20_000), client: 'faststream', fields: ['num_replicas', 'max_age'] };
+const reduced = (client: string | null) => {
+  const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
+  return work({ sources: { replicaRemovals: () => new Map([[stream, { ...removal, client }]]) } });
+};
+
 const cases: readonly RuleCase[] = [
+  {
+    code: 'replicasRemoved',
+    severity: 'P2',
+    says: /^APP \/ S was reduced to one replica \| The client faststream updated S at .* Changed: num_replicas, max_age\.$/,
+    good,
+    bad: reduced('faststream'),
+    unknown,
+  },
+  {
+    code: 'replicasRemoved',
+    severity: 'P3',
+    when: 'the client is unknown',
+    says: /S lost its other replicas at .* does not know who did\.$/,
+    good,
+    bad: reduced(null),
+    unknown,
+  },
   {
     code: 'streamFull',
     severity: 'P2',

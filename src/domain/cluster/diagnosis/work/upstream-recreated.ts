@@ -2,12 +2,14 @@ import { approximate, subtract, type Count } from '../../../base/count';
 import type { LocalMs, ServerMs } from '../../../base/time';
 import { isAtLeast } from '../../../base/version';
 import type { SourceFacts } from '../../../replies/jsz';
+import { idOf } from '../../balance/copies/copy-ledger';
 import { clearlyLater } from '../../facts/stamp';
 import type { StreamModel } from '../../model/cluster-model';
+import { labelOf, linksOf, type UpstreamLink } from '../../model/upstreams';
 import type { FindingRule } from '../finding-rule';
 import { confirmed, type Case, type Verdict } from './case';
 import { eachStream } from './row-rule';
-import { isDown, labelOf, linksOf, upstreamOf } from './upstreams';
+import { isDown, upstreamIn } from './upstreams';
 
 /** How far a stream had read one upstream at an earlier poll, so that the order of replies does not matter. */
 interface Position {
@@ -23,29 +25,35 @@ type Reader = Case<StreamModel, ReadonlyMap<string, Position>>;
 /** The upstream's sequences have started again, and the stream skips messages until they reach its position. */
 export function upstreamRecreated(): FindingRule {
   return eachStream('upstreamRecreated', (one: Reader) => {
-    const { model, row, earlier } = one;
+    const { row, earlier } = one;
     const links = linksOf(row);
     if (links.length === 0 || (row.mirror === null && restartsSources(one))) return null;
     const positions = new Map<string, Position>();
     one.kept = positions;
     let verdict: Verdict | 'unknown' | null = null;
     for (const link of links) {
-      const [label, upstream] = [labelOf(link), upstreamOf(model, row, link)];
-      const before = earlier?.get(label);
+      const upstream = upstreamIn(one, link);
+      const id = idOf(link);
+      const before = earlier?.get(id);
       const known = before?.created === row.created ? before : undefined;
-      if (known) positions.set(label, known);
+      if (known) positions.set(id, known);
+      // The new upstream may have passed the position while it was out of view.
+      const readBefore = one.sources.balances.copies.ledgers.get(row.key)?.readBefore(link) ?? 0;
       if (upstream?.state == null || isDown(upstream)) {
         if (known) verdict ??= 'unknown';
-      } else if (!known || !hasSkipped(one, known, upstream)) positions.set(label, positionOf(one, link, upstream));
+      } else if (readBefore > 0 && row.state?.lastSeq !== 0)
+        verdict = recreated(link, readBefore, upstream.state.lastSeq);
+      else if (!known || !hasSkipped(one, known, upstream)) positions.set(id, positionOf(one, link, upstream));
       else if ((upstream.asOf ?? -Infinity) - known.at < clearlyLater) verdict ??= 'unknown';
-      else {
-        const [position, last] = [approximate(known.sequence), approximate(upstream.state.lastSeq)];
-        const values = { upstream: label, position, last };
-        verdict = { code: 'upstreamRecreated', severity: 'P1', values, holdFor: confirmed };
-      }
+      else verdict = recreated(link, known.sequence, upstream.state.lastSeq);
     }
     return verdict;
   });
+}
+
+function recreated(link: UpstreamLink, position: Count, last: Count): Verdict {
+  const values = { upstream: labelOf(link), position: approximate(position), last: approximate(last), kind: link.kind };
+  return { code: 'upstreamRecreated', severity: 'P1', values, holdFor: confirmed };
 }
 
 /** From 2.15 on, a source notices that its upstream is another stream, and reads it from the start. */

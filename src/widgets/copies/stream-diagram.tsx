@@ -1,37 +1,40 @@
 import { clsx } from 'clsx';
-import type { HealthMark } from '../domain/cluster/model/cluster-model';
-import type { UpstreamLink, UpstreamLinks } from '../domain/cluster/model/upstreams';
-import { NameScope } from '../ui/names/name-scope';
-import { useTranslation } from '../ui/translate';
-import { streamNames } from './stream-names';
-import { SvgName } from './svg-name';
+import { copyMark, type CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
+import { backlogOf } from '../../domain/cluster/balance/copies/site-pairs';
+import { NameScope } from '../../ui/names/name-scope';
+import { useTranslation } from '../../ui/translate';
+import { streamNames } from '../stream-names';
+import { SvgName } from '../svg-name';
+import { backlogText } from './copy-text';
+import { lineStyles } from './line-styles';
 
-interface MirrorsAndSourcesDiagramProps {
+/** A mirror or source as one of its two streams sees it. `name` is that of the other. */
+export interface CopyAtStream extends CopyBalance {
+  readonly way: 'into' | 'outOf';
+}
+
+interface StreamDiagramProps {
   readonly name: string;
-  readonly feeds: UpstreamLinks;
-  readonly markOf: (feed: UpstreamLink) => HealthMark;
+  /** The worst first. */
+  readonly copies: readonly CopyAtStream[];
 }
 
 /** Maximum boxes per side. The rest appear only in the table. */
 const maxBoxesPerSide = 8;
 const box = { width: 200, height: 30, gap: 10 };
-const reach = 130;
+const reach = 170;
 const inset = 1;
-
-const strokes: Readonly<Record<HealthMark, string>> = {
-  ok: 'stroke-ok',
-  busy: 'stroke-busy',
-  warn: 'stroke-warn [stroke-dasharray:6_3]',
-  crit: 'stroke-crit [stroke-dasharray:2_3]',
-  unknown: 'stroke-unknown [stroke-dasharray:1_4]',
-};
 
 /**
  * Draws upstream streams on the left, this stream in the middle and downstream streams on the right. The table below
  * has the same data.
  */
-export function MirrorsAndSourcesDiagram({ name, feeds, markOf }: MirrorsAndSourcesDiagramProps) {
+export function StreamDiagram({ name, copies }: StreamDiagramProps) {
   const { t } = useTranslation();
+  const feeds = {
+    into: copies.filter(({ way }) => way === 'into'),
+    outOf: copies.filter(({ way }) => way === 'outOf'),
+  };
   const into = feeds.into.slice(0, maxBoxesPerSide);
   const outOf = feeds.outOf.slice(0, maxBoxesPerSide);
   const rows = Math.max(into.length, outOf.length, 1);
@@ -39,7 +42,7 @@ export function MirrorsAndSourcesDiagram({ name, feeds, markOf }: MirrorsAndSour
   const middle = height / 2;
   const left = into.length > 0 ? box.width + reach : 0;
   const width = left + box.width + (outOf.length > 0 ? box.width + reach : 0) + 2 * inset;
-  const label = t('streams:feeds.drawing', { into: feeds.into.length, outOf: feeds.outOf.length });
+  const label = t('copies:drawing', { into: feeds.into.length, outOf: feeds.outOf.length });
   return (
     <div className="hidden overflow-x-auto border-b border-line p-3 @2xl:block">
       <NameScope rows={[{ name }, ...into, ...outOf]} names={streamNames}>
@@ -52,9 +55,8 @@ export function MirrorsAndSourcesDiagram({ name, feeds, markOf }: MirrorsAndSour
         >
           {into.map((feed, index) => (
             <Arm
-              key={`${feed.kind} ${feed.name} ${feed.external ?? ''}`}
+              key={feed.key}
               feed={feed}
-              mark={markOf(feed)}
               box={inset}
               from={[inset + box.width, heightOf(index, into.length, middle)]}
               to={[left + inset, middle]}
@@ -62,9 +64,8 @@ export function MirrorsAndSourcesDiagram({ name, feeds, markOf }: MirrorsAndSour
           ))}
           {outOf.map((feed, index) => (
             <Arm
-              key={`${feed.kind} ${feed.name}`}
+              key={feed.key}
               feed={feed}
-              mark={markOf(feed)}
               box={left + box.width + reach + inset}
               from={[left + box.width + inset, middle]}
               to={[left + box.width + reach + inset, heightOf(index, outOf.length, middle)]}
@@ -83,8 +84,7 @@ function heightOf(index: number, count: number, middle: number): number {
 }
 
 interface ArmProps {
-  readonly feed: UpstreamLink;
-  readonly mark: HealthMark;
+  readonly feed: CopyAtStream;
   /** Left edge of the other stream's box. */
   readonly box: number;
   readonly from: readonly [x: number, y: number];
@@ -92,17 +92,18 @@ interface ArmProps {
 }
 
 /** Another stream and the arrow between it and this one. */
-function Arm({ feed, mark, box: x, from: [x1, y1], to: [x2, y2] }: ArmProps) {
+function Arm({ feed, box: x, from: [x1, y1], to: [x2, y2] }: ArmProps) {
   const { t } = useTranslation();
   const bend = (x1 + x2) / 2;
   const y = x < x1 ? y1 : y2;
   const [textX, anchor] = x < x1 ? [x1 + 8, 'start' as const] : [x2 - 8, 'end' as const];
-  const lagText = feed.lag === 0 || feed.lag === null ? '' : t('streams:feeds.behind', { lag: feed.lag });
+  const backlog = backlogOf(feed);
+  const lagText = backlog?.count ? t('copies:waitingFact', { amount: backlogText(t, backlog) }) : '';
   return (
     <g>
       <path
         d={`M${String(x1)} ${String(y1)} C${String(bend)} ${String(y1)} ${String(bend)} ${String(y2)} ${String(x2)} ${String(y2)}`}
-        className={clsx('fill-none', strokes[mark])}
+        className={clsx('fill-none', lineStyles[copyMark[feed.state]])}
         strokeWidth={feed.kind === 'mirror' ? 3 : 1.5}
       />
       <path d={`M${String(x2)} ${String(y2)} l-7 -4 v8 z`} className="fill-text-2" />

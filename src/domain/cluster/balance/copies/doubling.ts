@@ -1,0 +1,45 @@
+import type { DurationMs, LocalMs } from '../../../base/time';
+import type { StreamModel } from '../../model/cluster-model';
+import { subjectsTakenTwice } from '../../model/upstreams';
+import { excess } from '../bounds';
+import type { StreamReading } from '../reading';
+import { acceptedBetween } from '../removal';
+import type { LinkLedger } from './link-ledger';
+
+/** Long enough that a poll's difference between the two ends does not matter (ms). */
+const period: DurationMs = 20_000;
+
+/** Messages that a stream seems to have stored both directly and through a source. */
+export interface Doubled {
+  readonly subjects: readonly string[];
+  readonly since: LocalMs;
+  readonly lastAt: LocalMs;
+}
+
+/**
+ * A stream that listens on its upstream's subjects gets each message twice, unless the leaf node connection denies them or
+ * they have a `Nats-Msg-Id`. So the overlap counts only while the stream stores that much more than its links deliver.
+ */
+export class Doubling {
+  readonly found = new WeakMap<LinkLedger, Doubled>();
+  #mark: { readonly stream: StreamReading; readonly positions: ReadonlyMap<LinkLedger, number> } | null = null;
+
+  enter({ account }: StreamModel, stream: StreamReading, ledgers: readonly LinkLedger[]): void {
+    const mark = this.#mark;
+    const { at } = stream.stamp;
+    if (stream.config.subjects.length === 0 || (mark !== null && at - mark.stream.stamp.at < period)) return;
+    const positions = new Map(ledgers.map((one) => [one, one.position.least - one.skipped.least]));
+    this.#mark = { stream, positions };
+    if (mark === null) return;
+    const passedBy = (one: LinkLedger) => excess(positions.get(one) ?? 0, mark.positions.get(one) ?? Infinity);
+    const copied = ledgers.reduce((sum, one) => sum + (one.takesAll ? passedBy(one) : 0), 0);
+    const surplus = excess(acceptedBetween(mark.stream, stream), copied);
+    for (const one of ledgers) {
+      const { upstream, latest } = one;
+      if (upstream.account !== account || passedBy(one) === 0 || 2 * surplus < passedBy(one)) continue;
+      const subjects = subjectsTakenTwice(stream.config.subjects, latest.link.filters, upstream.latest.config.subjects);
+      if (subjects.length === 0) continue;
+      this.found.set(one, { subjects, since: this.found.get(one)?.since ?? mark.stream.stamp.at, lastAt: at });
+    }
+  }
+}

@@ -1,0 +1,89 @@
+import { overlapBetween } from '../../../base/subjects';
+import { between, excess } from '../bounds';
+import type { StreamReading } from '../reading';
+import type { RemovingSetting } from '../removal';
+import type { LinkLedger } from './link-ledger';
+
+/** Messages that some of a stream's links have skipped, or may have. */
+export interface Skip {
+  readonly count: number;
+  /** The links in question. Of several, each may have any share. */
+  readonly links: readonly LinkLedger[];
+  readonly setting: RemovingSetting | null;
+}
+
+interface SettlementTerms {
+  /** The messages that these links have passed and that the stream has not stored, without any that an upstream out of view may explain. */
+  readonly shortfall: number;
+  /** A further shortfall, which has not lasted yet. */
+  readonly open: number;
+  /** The shortfall is all that is missing, and not only a lower bound. */
+  readonly isExact: boolean;
+}
+
+export interface Settlement {
+  readonly proven: Skip | null;
+  /** The upstream's limits overtook a link that was cut, and nothing shows whether it had the messages by then. */
+  readonly possible: Skip | null;
+}
+
+/**
+ * Shares a shortfall among the links. A link can only have skipped what its upstream no longer has, so it gets at most that,
+ * and at least what the others cannot have skipped.
+ */
+export function settle(ledgers: readonly LinkLedger[], { shortfall, open, isExact }: SettlementTerms): Settlement {
+  const all = ledgers.map((ledger) => {
+    const { gone, wasCut, wasUnprotected, carried, isReported, latest } = ledger;
+    return {
+      ledger,
+      ...gone,
+      wasCut,
+      wasUnprotected,
+      added: gone.count - carried,
+      isReported,
+      isSeen: latest.after !== undefined,
+    };
+  });
+  const sum = (among: typeof all) => among.reduce((subtotal, { count }) => subtotal + count, 0);
+  const skipOf = (count: number, among: typeof all): Skip | null =>
+    count === 0 ? null : { count, links: among.map(({ ledger }) => ledger), setting: among[0]?.setting ?? null };
+  const suspects = all.filter(({ count, isSeen }) => count > 0 && isSeen);
+  const total = sum(suspects);
+  const explained = Math.min(shortfall, total);
+  for (const { ledger, count, added, wasCut, isReported, isSeen } of all) {
+    const least = isSeen ? excess(explained, total - count) : 0;
+    const upper = isReported ? Math.min(count, isExact ? shortfall : Infinity) : added;
+    // An inferred position may be too high, which only an exact shortfall would show. It also hides a small one while busy.
+    const isBounded = isReported || isExact || !hasRemovedAny(ledger);
+    const carried = Math.min(count - least, isReported ? open : Math.max(open, wasCut ? count : count - added));
+    ledger.settle(between(least, isBounded ? upper : Infinity), carried, open);
+  }
+
+  const cut = suspects.filter(({ wasCut }) => wasCut);
+  const overtaken = isExact
+    ? []
+    : cut.filter(({ setting, wasUnprotected, added }) => (setting !== null || wasUnprotected) && added > 0);
+  return {
+    proven: skipOf(explained, sum(cut) >= explained ? cut : suspects),
+    possible: explained > 0 ? null : skipOf(sum(overtaken), overtaken),
+  };
+}
+
+function hasRemovedAny({ upstream: { latest } }: LinkLedger): boolean {
+  return latest.state.messages !== latest.state.lastSeq;
+}
+
+/** A stream drops a message whose `Nats-Msg-Id` it has seen, so one that comes in two ways is stored once on purpose. */
+export function mayDropDuplicates({ config }: StreamReading, ledgers: readonly LinkLedger[]): boolean {
+  if (config.mirrorOf !== null || !config.other['duplicate_window']) return false;
+  // A stream without subjects of its own can hold any.
+  const subjects = ledgers.map(({ upstream: { latest } }) =>
+    latest.config.subjects.length > 0 ? latest.config.subjects : ['>'],
+  );
+  const earlier = [...config.subjects];
+  return subjects.some((own) => {
+    const isRepeated = overlapBetween(own, earlier) !== null;
+    earlier.push(...own);
+    return isRepeated;
+  });
+}

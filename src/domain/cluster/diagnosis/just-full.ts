@@ -1,0 +1,32 @@
+import type { StreamKey } from '../../base/ids';
+import type { ClusterModel } from '../model/cluster-model';
+import { conditionOf } from '../model/health';
+import type { Diagnosis } from './diagnosis';
+import type { ProblemCount } from './incident';
+import { intentId, type Intents } from './intent';
+import { streamSubject } from './subjects';
+import { monitorSwitch } from './work/metadata';
+
+/**
+ * A full stream counts through its finding, which a person can mute or mark as intended. That finding waits until the
+ * stream has stayed full, and these are the streams that it does not name yet.
+ */
+export function justFull(model: ClusterModel, diagnosis: Diagnosis, intents: Intents): Pick<ProblemCount, 'justFull'> {
+  let named: ReadonlySet<StreamKey> | undefined;
+  const names: string[] = [];
+  for (const stream of model.streams.values()) {
+    if (conditionOf(stream) !== 'full' || (named ??= streamsReportedFull(diagnosis)).has(stream.key)) continue;
+    const subject = streamSubject(stream);
+    const isMonitored = monitorSwitch('enabled', stream.config, null) !== false;
+    if (isMonitored && !intents.has(intentId('streamFull', subject))) names.push(subject.name);
+  }
+  const [first] = names.sort();
+  return first === undefined ? {} : { justFull: { count: names.length, first } };
+}
+
+function streamsReportedFull(diagnosis: Diagnosis): ReadonlySet<StreamKey> {
+  const subjects = diagnosis.findings.flatMap(({ id, code }) =>
+    code === 'streamFull' ? (diagnosis.allSubjects(id) ?? []) : [],
+  );
+  return new Set(subjects.flatMap((subject) => (subject.kind === 'stream' ? subject.stream : [])));
+}
