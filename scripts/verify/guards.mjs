@@ -79,6 +79,11 @@ export const guards = {
   'workloads/generated': [`${diagnosis}/work/`, 'src/domain/cluster/balance/', 'src/engine/modules/balances/'],
   'workloads/known': [`${diagnosis}/work/`, 'src/domain/cluster/balance/'],
   'workloads/busy': ['src/domain/cluster/balance/', 'src/domain/cluster/losses/'],
+  'workloads/sites': [
+    'src/domain/cluster/balance/copies/',
+    'src/domain/cluster/model/upstream',
+    `${diagnosis}/work/upstream`,
+  ],
   plans: [...peerChanges, 'src/domain/actions/rules/', 'src/domain/config/removal/'],
   quiet: ['src/engine/modules/diagnosis/', ...within('src/domain/cluster', 'balance/ incidents/ lag/')],
   repairs: ['src/text/findings/', 'src/domain/actions/commands/rebuild'],

@@ -119,6 +119,11 @@ export const parts = {
     what: 'Busy consumers show no loss in elections, a freeze and a lost disk',
     ...onServers('workloads', 'busy.workloads'),
   },
+  'workloads/sites': {
+    what: 'Random mirrors and sources on 2.15 and 2.11, over cut and frozen links: losses are found and counted, and only those',
+    ...onServers('workloads', 'sites.workloads'),
+    load: 'busy',
+  },
   plans: {
     what: 'Generated actions under traffic and kills, from 2.10 on: nothing disappears that the plan did not name',
     ...onServers('plans-*'),
