@@ -187,7 +187,8 @@ export class CopyLedger {
     const skipped = Math.min(lasting, excess(count, unproven));
     const since = this.missing?.since ?? now.stamp.at;
     if (skipped <= gone || counted.every(({ isReported }) => isReported)) {
-      this.missing = waiting > 0 ? { count: Math.min(waiting, count), links: stuck, since } : null;
+      this.missing =
+        waiting > 0 ? { count: Math.max(Math.min(waiting, count), lasting - gone), links: stuck, since } : null;
       shortfall.settle(skipped);
       this.#settle(counted, { shortfall: skipped, open: count - skipped, isExact: this.#hasStayedExact }, before);
       this.#hasStayedExact = true;
