@@ -130,7 +130,7 @@ function importOf(
   imports: AccountImports,
 ): ServiceImport | undefined {
   if (external === undefined) return undefined;
-  const requests = [`${external}.CONSUMER.CREATE.${name}`, `${external}.CONSUMER.*.${name}.>`];
+  const requests = [`${external}.CONSUMER.*.${name}`, `${external}.CONSUMER.*.${name}.>`];
   return imports.get(account)?.find(({ local }) => requests.some((request) => subjectsOverlap(local, request)));
 }
 

@@ -11,7 +11,7 @@ const updated = (to: string, client: object) => ({
 });
 const app = { name: 'faststream', address: '192.0.2.1' };
 const shrunk = { kind: 'streamMoved', from: 'n1, n2', to: null };
-const scaled = { command: { stream: 'S' }, request: { subject: '$JS.API.STREAM.UPDATE.S' }, at: 0, end: null };
+const scaled = { command: { kind: 'streamScale', stream: 'S' }, at: 0, end: null };
 
 it.each<[string, object[], object[], (string | null)[]]>([
   ['an application’s update', [updated('1', app), shrunk], [], ['faststream']],

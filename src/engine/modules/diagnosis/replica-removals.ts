@@ -8,6 +8,13 @@ import { conclaveClientName } from '../../../domain/cluster/model/client-list';
 /** A change of peers shows in the polls only when it has ended, which can be this long after Conclave's request (ms). */
 const ownChangeLasts: DurationMs = 3_600_000;
 
+const changesPeers: readonly AuditEntry['command']['kind'][] = [
+  'streamScale',
+  'streamUpdate',
+  'streamMove',
+  'streamPeerRemove',
+];
+
 /** For each stream, the latest entry in which it lost replicas, unless Conclave asked for that. */
 export function replicaRemovals(
   activity: ReadonlyMap<string, ActivityRow>,
@@ -46,10 +53,10 @@ function isNewStart(row: ActivityRow): boolean {
 function isConclaves({ client, at }: ActivityRow, stream: StreamKey, audit: ReadonlyMap<string, AuditEntry>): boolean {
   if (client?.address != null) return client.name === conclaveClientName;
   return [...audit.values()].some(
-    ({ command, request, end, at: sent }) =>
+    ({ command, end, at: sent }) =>
       'stream' in command &&
       command.stream === stream &&
-      request?.subject.includes('.UPDATE.') === true &&
+      changesPeers.includes(command.kind) &&
       sent <= at &&
       at - (end?.at ?? at) <= ownChangeLasts,
   );
