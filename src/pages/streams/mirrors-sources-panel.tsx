@@ -60,7 +60,7 @@ function sourcingColumns(t: Translate): readonly Column<CopyAtStream>[] {
     {
       id: 'name',
       header: t('streams:stream'),
-      width: 'minmax(8rem, 3fr)',
+      width: 'minmax(8rem, 6fr)',
       value: { stream: ({ name }) => name, external_api: ({ external }) => external },
       names: { stream: ({ name }) => name, subject: placeOf },
       cell: (row) => (

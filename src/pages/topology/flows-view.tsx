@@ -102,7 +102,7 @@ function flowColumns(t: Translate): readonly Column<CopyBalance>[] {
     {
       id: 'from',
       header: t('topology:from'),
-      width: 'minmax(9rem, 3fr)',
+      width: 'minmax(9rem, 6fr)',
       value: { upstream: ({ name }) => name, from_site: ({ from }) => from, external_api: ({ external }) => external },
       names: { stream: ({ name }) => name, subject: ({ from }) => from },
       cell: ({ from, name }) => end(from, name),
@@ -110,7 +110,7 @@ function flowColumns(t: Translate): readonly Column<CopyBalance>[] {
     {
       id: 'to',
       header: t('topology:to'),
-      width: 'minmax(9rem, 3fr)',
+      width: 'minmax(9rem, 6fr)',
       value: {
         stream: (copy) => copier(copy).name,
         account: (copy) => copier(copy).account,

@@ -20,7 +20,7 @@ const exportedStates: Readonly<Record<CopyState, string>> = {
 };
 
 const bounded = (count: number) => (count === Infinity ? null : count);
-const figure = { width: '7.5rem', align: 'end', first: 'descending' } as const;
+const figure = { width: '7rem', align: 'end', first: 'descending' } as const;
 
 /** The state and the figures of a mirror or source. The table adds the columns that name it. */
 export function copyColumns<Row extends CopyBalance>(t: Translate): readonly Column<Row>[] {
