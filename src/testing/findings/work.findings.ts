@@ -556,7 +556,7 @@ describe('on nats-server 2.10', concurrently, () => {
         expect(await messagesIn(app, name), 'the source has skipped the new messages').toBe(20);
         // As the guide says. The stream keeps its 20 messages, and gets the 3 that it had skipped.
         await app.edit(name, { sources: [{ name: upstream, filter_subject: upstream }] });
-        await expect.poll(() => messagesIn(app, name), { timeout: 30_000 }).toBe(23);
+        await waitFor(async () => (await messagesIn(app, name)) === 23, { what: 'the skipped messages' });
       };
     });
   });

@@ -23,12 +23,13 @@ const ofOutage: readonly FindingCode[] = [
 ];
 
 export function judgeFlow(one: FlowCase, { codes, links }: Heard, line: string) {
-  const total = (figure: keyof TrueCounts) => links.reduce((sum, { truth }) => sum + truth[figure], 0);
+  const total = (figure: 'skipped' | 'waiting' | 'twice') => links.reduce((sum, { truth }) => sum + truth[figure], 0);
   const [isLossy, isStalled, isDoubled] = [total('skipped') > 0, total('waiting') > 0, total('twice') > 0];
   const hasOutage = [...one.from, one.to].some((site) => site !== 'hub') || one.isRecreated;
   // Thirty seconds after its start, 2.11 deletes the consumers of all links as orphans.
   const isInterrupted = hasOutage || line === '2.11';
   const has = (some: readonly FindingCode[]) => some.some((code) => codes.has(code));
+  const isLeftBehind = links.every(({ truth }) => truth.hasMovedOn);
   const allowed = [
     ...(hasOutage || isLossy || isStalled ? ofOutage : []),
     ...(isLossy || isStalled ? ofLoss : []),
@@ -38,7 +39,7 @@ export function judgeFlow(one: FlowCase, { codes, links }: Heard, line: string) 
   const errors = [
     // A link that stays stalled never passes what it has lost, and its finding says that the upstream is removing it.
     ...(isLossy && !has(ofLoss) && !(one.account === 'BARE' && has(ofStall)) ? ['the loss raised no finding'] : []),
-    ...(isStalled && !has(ofStall) ? ['the stall raised no finding'] : []),
+    ...(isStalled && !has(ofStall) && !(isLeftBehind && has(ofLoss)) ? ['the stall raised no finding'] : []),
     ...(isDoubled && !has(['upstreamDoubled']) ? ['the duplicates raised no finding'] : []),
     ...[...codes].filter((code) => !allowed.includes(code)).map((code) => `false finding ${code}`),
     // The balance of a link starts again with its upstream.

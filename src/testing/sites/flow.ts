@@ -18,6 +18,8 @@ export interface TrueCounts {
   readonly skipped: number;
   readonly waiting: number;
   readonly twice: number;
+  /** The link has copied a later message than all that wait, so it has left those behind and is not stalled. */
+  readonly hasMovedOn: boolean;
 }
 
 export class Flow {
@@ -69,11 +71,13 @@ export class Flow {
     const { copied, direct } = this.#stored;
     const accepted = [...(this.#accepted.get(site) ?? [])];
     const missing = accepted.filter(([id]) => !copied.has(id));
-    const waiting = missing.filter(([, sequence]) => messages > 0 && sequence >= first).length;
+    const held = missing.map(([, sequence]) => sequence).filter((sequence) => messages > 0 && sequence >= first);
+    const waiting = held.length;
     return {
       copied: [...copied].filter((id) => id.startsWith(site)).length,
       skipped: missing.length - waiting,
       waiting,
+      hasMovedOn: accepted.some(([id, sequence]) => copied.has(id) && sequence > Math.max(...held)),
       twice: accepted.filter(([id]) => copied.has(id) && direct.has(id)).length,
     };
   }

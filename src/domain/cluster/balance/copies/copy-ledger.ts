@@ -129,6 +129,7 @@ export class CopyLedger {
   #compare(row: StreamModel, { stream, links }: Awaiting): void {
     const before = this.#compared ?? stream;
     this.#compared = stream;
+    this.#beginSuccessors(links, before);
     // A new leader may be behind for a moment, and a restored stream for good.
     const known = stream.state.lastSeq < before.state.lastSeq ? undefined : this.ledgers;
     const ledgers = new Map<string, LinkLedger>();
@@ -146,6 +147,35 @@ export class CopyLedger {
     this.doubling.enter(row, stream, all);
   }
 
+  /** A source may have read from a new upstream before that is in view, so its ledger begins at the previous reading. */
+  #beginSuccessors(links: Awaiting['links'], before: StreamReading): void {
+    const successors = links.flatMap(({ upstream, reading: { link } }) => {
+      const last = this.ledgers.get(labelOf(link))?.latest;
+      if (last === undefined || !this.#isSuccessor(link, upstream)) return [];
+      const start = { ...last, link: { ...last.link, active: null }, earlier: undefined, before: undefined };
+      return [
+        [labelOf(link), this.#newLedger(upstream, { ...start, after: upstream.latest }, upstream.latest)] as const,
+      ];
+    });
+    if (successors.length === 0) return;
+    this.ledgers = new Map([...this.ledgers, ...successors]);
+    this.#shortfall = new CopyShortfall(
+      [...this.ledgers.values()].filter(({ takesAll }) => takesAll),
+      before,
+    );
+  }
+
+  #isSuccessor(link: UpstreamLink, upstream: WatchedUpstream): boolean {
+    return link.kind === 'source' && this.readBefore(link) !== null && !this.#comparedUpstreams.has(upstream);
+  }
+
+  #newLedger(upstream: WatchedUpstream, now: LinkReading, after: StreamReading): LinkLedger {
+    const ledger = new LinkLedger(upstream, now, after, this.#isSuccessor(now.link, upstream));
+    this.#comparedUpstreams.add(upstream);
+    this.#startSeqs.set(ledger, approximate(now.stream.state.lastSeq));
+    return ledger;
+  }
+
   #ledgerAfter(known: LinkLedger | undefined, upstream: WatchedUpstream, now: LinkReading): LinkLedger | null {
     const { link, stream, after } = now;
     if (known?.upstream === upstream && String(known.latest.link.filters) === String(link.filters)) {
@@ -155,13 +185,8 @@ export class CopyLedger {
     if (after === undefined) return null;
     // A new link begins at the upstream's first message, and has skipped nothing of what was gone before.
     const hasBegun = link.kind === 'mirror' ? stream.state.lastSeq > 0 : link.active !== null;
-    const isSuccessor =
-      link.kind === 'source' && this.readBefore(link) !== null && !this.#comparedUpstreams.has(upstream);
-    if (!hasBegun && !isSuccessor && goneUpTo(after) > 0) return null;
-    const ledger = new LinkLedger(upstream, now, after, isSuccessor);
-    this.#comparedUpstreams.add(upstream);
-    this.#startSeqs.set(ledger, approximate(stream.state.lastSeq));
-    return ledger;
+    const isDue = hasBegun || goneUpTo(after) === 0 || this.#isSuccessor(link, upstream);
+    return isDue ? this.#newLedger(upstream, now, after) : null;
   }
 
   #account(counted: readonly LinkLedger[], before: StreamReading, now: StreamReading): void {

@@ -68,10 +68,12 @@ export class LinkLedger {
     /** The link is a source that has read an earlier upstream of this name, so it is due all of this one's messages. */
     isSuccessor: boolean,
   ) {
-    const { sequence } = latest.link;
-    this.#stalePosition = isSuccessor && sequence !== undefined && sequence > after.state.lastSeq ? sequence : null;
+    const { sequence = null } = latest.link;
+    const isUnread =
+      isSuccessor && (!isLinkInContact(latest.link, latest.stream) || (sequence ?? 0) > after.state.lastSeq);
+    this.#stalePosition = isUnread ? sequence : null;
     const reported = this.#positionIn(latest, after);
-    const last = isSuccessor && !isLinkInContact(latest.link, latest.stream) ? 0 : approximate(after.state.lastSeq);
+    const last = isUnread ? 0 : approximate(after.state.lastSeq);
     const inferred = isSuccessor ? 0 : excess(latest.earlier?.state.lastSeq ?? 0, latest.link.lag);
     this.position = reported === null ? between(inferred, last) : between(reported, reported);
     this.takesAll = isComparable(latest, after);
@@ -88,7 +90,9 @@ export class LinkLedger {
     const { link, stream, earlier, before, after } = now;
     const { at } = stream.stamp;
     const previous = this.#positionIn(this.latest, this.upstream.latest) ?? 0;
-    if (link.sequence !== this.#stalePosition) this.#stalePosition = null;
+    const { sequence = 0 } = link;
+    if (this.#stalePosition !== null && sequence !== this.#stalePosition)
+      this.#stalePosition = sequence > this.upstream.latest.state.lastSeq ? sequence : null;
     const reported = this.#positionIn(now, this.upstream.latest);
     const isInContact = isLinkInContact(link, stream);
     const last = this.position;

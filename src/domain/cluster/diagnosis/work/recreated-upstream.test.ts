@@ -33,6 +33,11 @@ it('a source is due all messages of an upstream that was created again', () => {
   expect(watch.find('upstreamSkipped')).toMatchObject({ values: { messages: 30 } });
 });
 
+it('that also holds if the source has read from it before Conclave sees it', () => {
+  const watch = after(source(100, 100)).keep(work({ S: source(130, 200), UP: upstream(31, 130, 20_000) }), 40_000);
+  expect(watch.find('upstreamSkipped')).toMatchObject({ values: { messages: 30 } });
+});
+
 it('a mirror has skipped messages of a new upstream that was past its position when it came into view', () => {
   const watch = after(mirror(100)).keep(work({ S: mirror(150), UP: upstream(51, 150, 20_000) }), 40_000);
   expect(codes(watch)).toEqual(['upstreamRecreated']);
