@@ -9,7 +9,7 @@ import { observe } from '../domain/cluster/facts/observe';
 import { emptyInventory } from '../domain/cluster/inventory/inventory';
 import type { Observation } from '../domain/replies/observation';
 import { fakeClock } from '../testing/fakes/fake-clock';
-import { fakeTransport } from '../testing/fakes/fake-transport';
+import { fakeTransport, type ReplyFilter } from '../testing/fakes/fake-transport';
 import { replay } from '../testing/replay-recording';
 import { electMetaLeader, electStreamLeader } from '../testing/scripted-server/answer';
 import {
@@ -27,6 +27,7 @@ import { nothingShown } from './polls/stream-source';
 async function running(
   shape: Partial<ClusterShape> = {},
   before: (cluster: ScriptedCluster) => void = () => undefined,
+  filter?: ReplyFilter,
 ) {
   const clock = fakeClock();
   const cluster = generateCluster({
@@ -38,7 +39,7 @@ async function running(
     ...shape,
   });
   before(cluster);
-  const transport = fakeTransport(cluster, clock);
+  const transport = fakeTransport(cluster, clock, filter);
   const recording = new IntakeRecording();
   const seen: { readonly observation: Observation; readonly urgent: boolean }[] = [];
   const missing: string[] = [];
@@ -96,6 +97,17 @@ describe('polling a small cluster', () => {
     nodeOf(cluster, 'n2').unwell = [];
     await clock.advance(5_000);
     expect(await asked(30_000)).toHaveLength(1);
+  });
+
+  it('polls health at least every 20 s while a responding server leaves that request unanswered', async () => {
+    const isFromN2 = (json: unknown) => (json as { server: { name: string } }).server.name === 'n2';
+    const { clock, transport, since } = await running({}, undefined, (subject, json) =>
+      subject.endsWith('HEALTHZ') && isFromN2(json) ? null : json,
+    );
+    await clock.advance(60_000);
+    const from = transport.requests.length;
+    await clock.advance(120_000);
+    expect(named(since(from), 'PING.HEALTHZ')).toHaveLength(6);
   });
 
   it('polls health immediately after a server joins or leaves, and never while that has side effects on any server', async () => {
@@ -464,6 +476,20 @@ describe('events', () => {
     const refreshes = new Set(accounts(since(from)).map(({ at }) => Math.floor(at / 10)));
     expect(refreshes.size).toBeLessThanOrEqual(5);
     expect(refreshes.size).toBeGreaterThanOrEqual(4);
+  });
+
+  it('that come faster than the replies trigger one refresh at a time', async () => {
+    const { clock, cluster, transport, since } = await running();
+    await clock.advance(9000);
+    transport.heavyMs = 1000;
+    const from = transport.requests.length;
+    const [key, stream] = [...cluster.streams].find(([, { copies }]) => copies.length === 3)!;
+    for (let i = 0; i < 100; i += 1) {
+      electStreamLeader(cluster, key, stream.copies[i % 3]!, transport.emit);
+      await clock.advance(100);
+    }
+    expect(accounts(since(from)).length).toBeLessThanOrEqual(11);
+    expect(accounts(since(from)).length).toBeGreaterThanOrEqual(9);
   });
 
   it('for a graceful shutdown reach the model urgently', async () => {

@@ -18,7 +18,7 @@ const slowCheck: DurationMs = 300;
 
 export interface HealthPollDeps extends RoundPollDeps {
   readonly lane: HeavyRequestQueue;
-  readonly roster: Pick<Roster, 'allAtLeast'>;
+  readonly roster: Pick<Roster, 'allAtLeast' | 'responding'>;
   readonly pause: LivenessPoll['pause'];
   /** Called when the user is denied HEALTHZ. The request is not repeated. */
   readonly onDenied: () => void;
@@ -28,7 +28,7 @@ export interface HealthPollDeps extends RoundPollDeps {
 export class HealthPoll {
   readonly cadence: Cadence;
   readonly #deps: HealthPollDeps;
-  /** All servers were polled and none reported being unhealthy. */
+  /** All servers have responded, and none reported being unhealthy. */
   #isWell = false;
   #isDenied = false;
   #isSlow = false;
@@ -55,7 +55,9 @@ export class HealthPoll {
     this.#isWell = roster.allAtLeast(minHealthzVersion);
     if (!this.#isWell || this.#isDenied || !isVisible()) return 'wait';
     if (this.#isSlow) await pause();
-    const { failure, bytes, tookMs } = await lane.run(3, () => round(health()));
+    const { answered, failure, bytes, tookMs } = await lane.run(3, () => round(health()));
+    // If none responds in time, the check is too expensive to repeat soon.
+    if (answered.size > 0 && [...roster.responding()].some((name) => !answered.has(name))) this.#isWell = false;
     if (failure?.code === 'denied') {
       this.#isDenied = true;
       onDenied();

@@ -145,7 +145,7 @@ export class TargetedRefresh {
     this.#metaLeader.tries += 1;
     this.#cancelAgain();
     if (wait === undefined) this.#metaLeader = null;
-    else this.#cancelAgain = this.#clock.after(wait, () => this.#run(this.#refreshMeta()));
+    else this.#cancelAgain = this.#clock.after(wait, () => void this.#run(this.#refreshMeta()));
   }
 
   async #refreshAccounts(items: ReadonlySet<AccountId>): Promise<void> {
@@ -158,8 +158,8 @@ export class TargetedRefresh {
     }
   }
 
-  #run(refresh: Promise<void>): void {
-    refresh.catch((error: unknown) => this.#polls.onError(error));
+  #run(refresh: Promise<void>): Promise<void> {
+    return refresh.catch((error: unknown) => this.#polls.onError(error));
   }
 }
 

@@ -30,7 +30,7 @@ export class UnreadConfigurations {
         this.#tries.set(key, (this.#tries.get(key) ?? 0) + 1);
         this.#waiting.delete(key);
       }
-      for (const account of accounts) ask(account).catch(onError);
+      return Promise.all([...accounts].map((account) => ask(account).catch(onError)));
     });
   }
 

@@ -87,7 +87,7 @@ describe('a coalescer', () => {
   it('sends the first item immediately and batches the rest', async () => {
     const clock = fakeClock();
     const sent: string[] = [];
-    const coalescer = new Coalescer<string>(clock, 250, (items) => sent.push([...items].join()));
+    const coalescer = new Coalescer<string>(clock, 250, (items) => Promise.resolve(sent.push([...items].join())));
     for (const item of ['a', 'b', 'c', 'b']) coalescer.add(item);
     expect(sent).toEqual(['a']);
     await clock.advance(249);

@@ -3,17 +3,20 @@ import type { DurationMs } from '../../domain/base/time';
 
 /**
  * Coalesces refresh requests: flushes the first immediately and batches the rest, at most once per interval. Losing a
- * server causes a burst of advisories.
+ * server causes a burst of advisories, and short-lived consumers cause them without end. So a batch also waits for the one
+ * before it, or requests would pile up whenever the servers or Conclave itself are slow.
  */
 export class Coalescer<T> {
   readonly #clock: Clock;
   readonly #interval: DurationMs;
-  readonly #flush: (items: ReadonlySet<T>) => void;
+  readonly #flush: (items: ReadonlySet<T>) => Promise<unknown>;
   #items = new Set<T>();
   #last = Number.NEGATIVE_INFINITY;
   #cancel: Cancel | null = null;
+  #isFlushing = false;
 
-  constructor(clock: Clock, interval: DurationMs, flush: (items: ReadonlySet<T>) => void) {
+  /** `flush` handles its own errors. */
+  constructor(clock: Clock, interval: DurationMs, flush: (items: ReadonlySet<T>) => Promise<unknown>) {
     this.#clock = clock;
     this.#interval = interval;
     this.#flush = flush;
@@ -21,10 +24,7 @@ export class Coalescer<T> {
 
   add(item: T): void {
     this.#items.add(item);
-    if (this.#cancel) return;
-    const wait = this.#last + this.#interval - this.#clock.now();
-    if (wait <= 0) this.#send();
-    else this.#cancel = this.#clock.after(wait, () => this.#send());
+    this.#schedule();
   }
 
   stop(): void {
@@ -33,11 +33,21 @@ export class Coalescer<T> {
     this.#items.clear();
   }
 
-  #send(): void {
+  #schedule(): void {
+    if (this.#cancel || this.#isFlushing || this.#items.size === 0) return;
+    const wait = this.#last + this.#interval - this.#clock.now();
+    if (wait <= 0) void this.#send();
+    else this.#cancel = this.#clock.after(wait, () => void this.#send());
+  }
+
+  async #send(): Promise<void> {
     this.#cancel = null;
     this.#last = this.#clock.now();
     const items = this.#items;
     this.#items = new Set();
-    this.#flush(items);
+    this.#isFlushing = true;
+    await this.#flush(items);
+    this.#isFlushing = false;
+    this.#schedule();
   }
 }
