@@ -40,6 +40,22 @@ describe('the flow of patches to a page', () => {
     expect(changesOf(busy)).toBeGreaterThanOrEqual(5);
   });
 
+  it('reaches every topic on a link so slow that the headline is always due', () => {
+    const sizes = { cluster: 1, servers: 1, incidents: 1, stopDecision: 1, runs: 1, stopGrant: 1, streams: 1 };
+    const { board, patches, showModel } = pageWith(sizes);
+    showModel();
+    board.credit(patches.splice(0).length - 2);
+    for (let model = 0; model < 21; model += 1) {
+      showModel();
+      board.credit(1);
+    }
+    expect(patches.map(({ topic }) => topic).sort()).toEqual(
+      Object.keys(sizes)
+        .flatMap((topic) => [topic, topic, topic])
+        .sort(),
+    );
+  });
+
   it('has small topics first in each change, and none of them waits for a whole list', () => {
     const { showModel, drain } = pageWith({ rowTrends: 1, streams: 600, trend: 1, cluster: 1 });
     for (let model = 0; model < 2; model += 1) {
@@ -64,5 +80,16 @@ describe('the flow of patches to a page', () => {
     const { showModel, drain } = pageWith({ runs: 1, runSteps: 600 });
     showModel();
     expect(drain()).toEqual(['runSteps', 'runSteps', 'runSteps', 'runs']);
+  });
+
+  it("has a run's end wait for steps that came after the steps' turn", () => {
+    const { board, patches, showModel, drain } = pageWith({ cluster: 1, runSteps: 1, runs: 1 });
+    showModel();
+    drain();
+    showModel();
+    expect(patches.splice(0).map(({ topic }) => topic)).toEqual(['cluster', 'runSteps']);
+    showModel();
+    board.credit(2);
+    expect(drain()).toEqual(['cluster', 'runSteps', 'runs']);
   });
 });

@@ -9,19 +9,12 @@ const maxUnacknowledged = 2;
 /** The same for a watch's first patch, so that a new screen gets all its topics in one round trip. */
 const maxUnacknowledgedAtFirst = 8;
 
+/** A run's end must not overtake its last steps, so `runs` waits while one of these is due. */
+const partsOfRuns: readonly TopicName[] = ['runSteps', 'verifications'];
 /** These go first, so that a large topic never delays the page's headline. Unlisted topics go before all others. */
-const urgent: readonly TopicName[] = [
-  'cluster',
-  'servers',
-  'incidents',
-  'stopDecision',
-  // A run's end must not overtake its last steps.
-  'runSteps',
-  'verifications',
-  'runs',
-];
-/** These take turns with a patch each, because a list that changes faster than it is sent is always due. */
-const inTurn: readonly TopicName[] = [
+const urgent: readonly TopicName[] = ['cluster', 'servers', 'incidents', 'stopDecision', ...partsOfRuns, 'runs'];
+/** The lists, which may need many patches. */
+const lists: readonly TopicName[] = [
   'firstStreams',
   'trend',
   'incidentRecords',
@@ -45,7 +38,7 @@ const inTurn: readonly TopicName[] = [
   'readiness',
   'rowTrends',
 ];
-const order = [...urgent, ...inTurn];
+const order = [...urgent, ...lists];
 /** Topics that are still sent to a hidden page. */
 const whileHidden: readonly TopicName[] = ['cluster', 'activity', 'runSteps', 'runs'];
 
@@ -56,10 +49,15 @@ export interface WatchedTopic {
   readonly account?: AccountId;
 }
 
-/** All watches of one page, and the flow of patches to it. */
+/**
+ * All watches of one page, and the flow of patches to it. A topic that changes faster than the page takes its patches is
+ * always due, and must not keep the others from being sent. So the patches go in rounds: one for each urgent topic that is
+ * due, and then one for the list whose turn it is.
+ */
 export class WatchBoard {
   readonly #post: (patch: PatchMessage) => void;
   readonly #watches = new Map<number, TopicWatch>();
+  readonly #sentInRound = new Set<TopicWatch>();
   readonly #hadTurn = new Set<TopicWatch>();
   #view: EngineView | null = null;
   #unacknowledged = 0;
@@ -111,19 +109,31 @@ export class WatchBoard {
       if (this.#unacknowledged >= (watch.fresh ? maxUnacknowledgedAtFirst : maxUnacknowledged)) return;
       const patch = watch.next();
       if (!patch) continue;
-      if (inTurn.includes(watch.topic)) this.#hadTurn.add(watch);
+      if (isList(watch)) {
+        this.#hadTurn.add(watch);
+        this.#sentInRound.clear();
+      } else this.#sentInRound.add(watch);
       this.#unacknowledged += 1;
       this.#post(patch);
     }
   }
 
   #next(): TopicWatch | undefined {
-    const due = [...this.#watches.values()].filter(
-      ({ dirty, topic }) => dirty && (this.#visible || whileHidden.includes(topic)),
-    );
-    if (due.every((watch) => this.#hadTurn.has(watch))) this.#hadTurn.clear();
-    return due
-      .filter((watch) => !this.#hadTurn.has(watch))
-      .sort((a, b) => order.indexOf(a.topic) - order.indexOf(b.topic))[0];
+    const due = [...this.#watches.values()]
+      .filter(({ dirty, topic }) => dirty && (this.#visible || whileHidden.includes(topic)))
+      .sort((a, b) => order.indexOf(a.topic) - order.indexOf(b.topic));
+    const mayRunsGo = !due.some(({ topic }) => partsOfRuns.includes(topic));
+    const dueUrgent = due.filter((watch) => !isList(watch) && (mayRunsGo || watch.topic !== 'runs'));
+    const inRound = dueUrgent.find((watch) => !this.#sentInRound.has(watch));
+    if (inRound) return inRound;
+    const dueLists = due.filter(isList);
+    if (dueLists.every((watch) => this.#hadTurn.has(watch))) this.#hadTurn.clear();
+    if (dueLists.length > 0) return dueLists.find((watch) => !this.#hadTurn.has(watch));
+    this.#sentInRound.clear();
+    return dueUrgent[0];
   }
+}
+
+function isList({ topic }: TopicWatch): boolean {
+  return lists.includes(topic);
 }
