@@ -81,7 +81,7 @@ export default {
       'The servers no longer run JetStream for {{accounts}}. Messages out of reach: at least {{messages}}. Held before: {{streams}}.',
     risk: 'Publishers and consumers fail. The messages may still be on disk.',
     steps:
-      'Undo the change that removed {{accounts}} or its JetStream: in the servers’ configuration, followed by a reload, or in the account’s JWT. Streams on disk then come back with their messages. In a cluster, they get a leader again only after you have restarted its servers one after another.\nCopy the store directory of each server, and read its log.\nIf the streams do not come back, restore them from a backup.\nIf they are meant to be gone, close this incident.',
+      'Undo the change that removed {{accounts}} or its JetStream: in the servers’ configuration, followed by a reload, or in the account’s JWT. Streams on disk then come back with their messages. In a cluster, they get a leader again only after you have restarted its servers one after another. Each restart empties that server’s memory streams with one replica, in every account.\nCopy the store directory of each server, and read its log.\nIf the streams do not come back, restore them from a backup.\nIf they are meant to be gone, close this incident.',
     avoid: 'Do not restart a server or create the streams again while they are missing.',
   },
   lostInMove: {

@@ -174,7 +174,7 @@ export default {
       '{{upstream}} was created again or lost messages after {{name}} had read it up to sequence {{position}}. Its last sequence is now {{last}}.',
     risk: 'The upstream’s new messages up to sequence {{position}} are skipped without an error. The old ones may now exist only in {{name}}.',
     steps:
-      'Back up {{name}}.\nCheck in Activity what happened to {{upstream}}, and decide which history to keep.\nTo follow the new upstream, create a second mirror under another name and move the readers to it. {{name}} keeps the old history.\nEdit {{name}}: remove this source, and add it again with a filter that it did not have before and that matches the same messages. It then reads the new upstream from the start and keeps all that it holds. Messages after sequence {{position}} that it has copied already arrive again.',
+      'Back up {{name}}.\nCheck in Activity what happened to {{upstream}}, and decide which history to keep.\nTo follow the new upstream, create a second mirror under another name and move the readers to it. {{name}} keeps the old history.\nEdit {{name}}: remove this source, and add it again with a filter that it did not have before and that matches the same messages. It then reads all that the new upstream still holds, and keeps its own messages. Messages after sequence {{position}} that it has copied already arrive again. If {{upstream}} has interest retention, stop its publishers first, because it keeps nothing for a source that is removed.',
     avoid:
       'Do not delete or purge {{name}}: the old messages may exist nowhere else, including those of its other upstreams.',
   },
