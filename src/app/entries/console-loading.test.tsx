@@ -1,8 +1,10 @@
 // @vitest-environment jsdom
+import { screen } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
 import { shardName } from '../../../scripts/demo/realistic.mjs';
 import { createCommands } from '../../commands/create-commands';
-import { openConsole, pass } from '../../testing/console';
+import { openConsole, pass, until } from '../../testing/console';
+import { addStream, generateCluster } from '../../testing/scripted-server/cluster';
 import { realisticCluster } from '../../testing/scripted-server/realistic-cluster';
 import { writing } from './flows';
 
@@ -56,4 +58,24 @@ it.each([
   for (let step = 0; step < 110; step += 1) await pass(100);
   const lasting = denials();
   expect([...said].filter((text) => !lasting.includes(text))).toEqual([]);
+});
+
+it.each(['streams', 'kv', 'consumers'])('the count of %s is marked until all accounts are read', async (path) => {
+  // With this many replicas, the accounts are read one by one.
+  const cluster = generateCluster({
+    servers: 3,
+    streams: 1010,
+    r3Share: 1,
+    consumersPerStream: 0,
+    accounts: ['LARGE'],
+  });
+  Object.assign(cluster, { accounts: ['APP', 'LARGE'] });
+  addStream(cluster, 'APP', 'KV_settings', ['n1']).consumers = ['watcher'];
+  let isSlow = true;
+  await openConsole(code, cluster, path, (_, json) =>
+    isSlow && JSON.stringify(json).includes('stream-00') ? null : json,
+  );
+  await until(() => screen.getByText('More are loading'));
+  isSlow = false;
+  await until(() => expect(screen.queryByText('More are loading')).toBeNull());
 });
