@@ -2,7 +2,7 @@
 import { screen } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
-import { openConsole, until } from '../../testing/console';
+import { openConsole, pass, until } from '../../testing/console';
 import { addStream, generateCluster, nodeOf } from '../../testing/scripted-server/cluster';
 import { writing } from './flows';
 
@@ -18,4 +18,23 @@ it('the address of a stream needs no domain if its name exists in one', async ()
   await goTo('streams/APP/SALES/replicas');
   await until(() => expect(location.hash).toBe('#/c/C1/streams/APP/SALES/replicas?domain=edge1'));
   await until(() => expect(document.querySelector('h1')?.textContent).toContain('SALES'));
+});
+
+it('forecasts no loss for a flow while Conclave itself hears nothing from the cluster', async () => {
+  const cluster = generateCluster({ servers: 1, streams: 0, accounts: ['APP'] });
+  addStream(cluster, 'APP', 'SALES', ['n1'], { config: { max_age: 600e9, max_msgs: 2000 } });
+  const [upstream] = cluster.streams.values();
+  const report = { name: 'SALES', seq: upstream!.lastSeq, active: 1e8 };
+  const copy = addStream(cluster, 'APP', 'ALL', ['n1'], { config: { subjects: [] } });
+  copy.sources = [report];
+  let isHeard = true;
+  await openConsole(code, cluster, 'topology?view=flows', (_, json) => (isHeard ? json : null));
+  for (let second = 0; second < 30; second += 1) {
+    report.seq = copy.lastSeq = upstream!.lastSeq += 2;
+    await pass(1000);
+  }
+  expect(screen.getByTestId('site-pair').textContent).toContain('in sync');
+  isHeard = false;
+  await until(() => expect(screen.getByTestId('flow-row').dataset['state']).toBe('unknown'));
+  expect(screen.getByTestId('site-pair').textContent).not.toMatch(/Loss begins|Waiting: about/);
 });

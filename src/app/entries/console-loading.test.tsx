@@ -39,6 +39,7 @@ it.each([
   'lag',
   'meta',
   'topology',
+  'topology?view=flows',
   'what-if?servers=nats-production-eu-central-1-0',
   'activity',
 ])('%s never says that there is nothing while it is loading', async (path) => {
@@ -48,6 +49,8 @@ it.each([
   onTestFinished(() => observer.disconnect());
   const cluster = realisticCluster();
   for (const id of cluster.streams.keys()) if (!/ORDER.*(_00|DLQ)$|sessions/.test(id)) cluster.streams.delete(id);
+  const [copied, copier] = cluster.streams.values();
+  copier!.sources = [{ name: copied!.name, active: 1e8 }];
   let isSlow = true;
   const { delayLink } = await openConsole(code, cluster, path, (subject, json) =>
     isSlow && subject.endsWith('JSZ') && JSON.stringify(json).includes('stream_detail') ? null : json,

@@ -24,6 +24,7 @@ it('only a server of a cluster is to be joined by another before it is removed',
   await goTo('servers/leaf1/maintenance?mode=remove');
   await until(() => expect(screen.getByTestId('maintenance-verdict').textContent).toContain('runs JetStream alone'));
   expect(screen.queryByText('Add a server first')).toBeNull();
+  expect(screen.getByTestId('check-list').textContent).not.toContain('in progress');
 });
 
 it('the report warns that a standalone server deletes its streams when it joins a cluster', async () => {

@@ -2,7 +2,9 @@ import { useMemo } from 'react';
 import { streamPlace } from '../../domain/base/ids';
 import { copyMark, isStopped, type CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
 import { compareCopies, pairKeyOf, sitePairsOf, type SitePair } from '../../domain/cluster/balance/copies/site-pairs';
+import { linksOf } from '../../domain/cluster/model/upstreams';
 import { useCopies } from '../../state/cluster/use-copies';
+import { useStreams } from '../../state/cluster/use-streams';
 import { useClusterKey } from '../../state/use-page-search';
 import { formatCount } from '../../text/format';
 import { joinSentences } from '../../text/locale';
@@ -13,6 +15,7 @@ import { EmptyState } from '../../ui/empty-state';
 import { FilterField } from '../../ui/filter-field';
 import { Mark } from '../../ui/mark';
 import { Panel } from '../../ui/panel';
+import { Skeleton } from '../../ui/skeleton';
 import { toneText } from '../../ui/tone';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { copyColumns } from '../../widgets/copies/copy-columns';
@@ -36,7 +39,7 @@ export function FlowsView({ values: { sites, filter, sort }, set }: FlowsViewPro
     [copies, sites],
   );
   const columns = useMemo(() => flowColumns(t), [t]);
-  if (pairs.length === 0) return <EmptyState title={t('copies:none')} />;
+  if (pairs.length === 0) return <NoFlows />;
   return (
     <>
       <Headline copies={copies} pairs={pairs} />
@@ -64,6 +67,15 @@ export function FlowsView({ values: { sites, filter, sort }, set }: FlowsViewPro
       </Panel>
     </>
   );
+}
+
+/** A stream has been reported for a moment before it is compared with its upstream. */
+function NoFlows() {
+  const { t } = useTranslation();
+  const { rows, isReading } = useStreams();
+  if (isReading || rows.some((stream) => linksOf(stream).length > 0))
+    return <Skeleton label={t('model:loading')} lines={4} />;
+  return <EmptyState title={t('copies:none')} />;
 }
 
 function Headline({ copies, pairs }: { readonly copies: readonly CopyBalance[]; readonly pairs: readonly SitePair[] }) {
@@ -94,7 +106,7 @@ function flowColumns(t: Translate): readonly Column<CopyBalance>[] {
   const end = (site: string, name: string) => (
     <span className="flex items-baseline gap-1.5">
       <Name text={name} among="stream" className="type-strong" />{' '}
-      <Name text={site} among="subject" className="text-text-3" />
+      <Name text={site} among="subject" className="max-w-2/5 shrink-0 text-text-3" />
     </span>
   );
   const copier = ({ stream }: CopyBalance) => streamPlace(stream);

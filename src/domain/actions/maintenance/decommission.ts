@@ -146,8 +146,8 @@ function isAnyHidden({ streams, accounts }: EvacuationCluster, server: ServerMod
 }
 
 function metaState({ name, presence }: ServerModel, meta: MetaGroup | undefined): ChecklistStepState {
-  if (presence.kind !== 'answering') return 'skipped';
-  if (meta?.leadership.kind !== 'led') return 'busy';
+  if (presence.kind !== 'answering' || meta === undefined) return 'skipped';
+  if (meta.leadership.kind !== 'led') return 'busy';
   return meta.leadership.by === name ? 'open' : 'done';
 }
 

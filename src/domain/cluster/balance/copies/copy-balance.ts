@@ -80,6 +80,11 @@ export type LosingSetting = 'max_msgs' | 'max_bytes' | 'max_age' | 'retention';
 /** What Conclave can say of a link whose upstream it cannot see. */
 export const uncounted: Bounds = { least: 0, most: Infinity };
 
+/** While Conclave itself is out of touch with the cluster, nothing suggests that the link has stopped. */
+export function toStaleCopy(copy: CopyBalance): CopyBalance {
+  return { ...copy, state: 'unknown', outOfView: null, waiting: uncounted, forecast: null };
+}
+
 /** Whether the link is known, or must be assumed, to copy nothing. */
 export function isStopped(state: CopyState): boolean {
   return state !== 'even' && state !== 'unverified' && state !== 'behind';

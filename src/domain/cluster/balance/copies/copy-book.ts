@@ -2,7 +2,7 @@ import type { StreamKey } from '../../../base/ids';
 import type { ClusterModel, StreamModel } from '../../model/cluster-model';
 import { linksOf, upstreamOf, type AccountImports, type UpstreamLink } from '../../model/upstreams';
 import type { StreamLedger } from '../stream-ledger';
-import type { CopyBalance } from './copy-balance';
+import { toStaleCopy, type CopyBalance } from './copy-balance';
 import { CopyLedger, type WatchedLink } from './copy-ledger';
 import { isSameStream } from './same-stream';
 import { statementOf, withoutUpstream } from './statement';
@@ -52,7 +52,8 @@ export class CopyBook {
       ledger.enter(stream, own.latest, links);
       ledgers.set(stream.key, ledger);
       for (const link of links) {
-        const balance = statementOf(stream, ledger, link, model.now);
+        const stated = statementOf(stream, ledger, link, model.now);
+        const balance = model.link === 'live' ? stated : toStaleCopy(stated);
         if (balance.state === 'stalled' || ledger.missing !== null) stalled.add(stream.key);
         for (const end of new Set([stream.key, balance.upstream ?? stream.key]))
           if (balances.get(end)?.push(balance) === undefined) balances.set(end, [balance]);
