@@ -20,8 +20,15 @@ const regularPolls: Partial<Record<RequestKind, string>> = {
 /** A poll that is older is no longer made, for example because its page was closed. */
 const maxAge: DurationMs = 600_000;
 
+/** While all streams are polled at once, a single account is read only for an event or a page. After this time, that is over (ms). */
+const accountReadOverAfter: DurationMs = 30_000;
+
 function currentRounds({ rounds, now }: ClusterModel): readonly RoundModel[] {
-  return [...rounds.values()].filter(({ endedAt }) => now - endedAt < maxAge);
+  const placedAt = rounds.get('placement')?.endedAt ?? -Infinity;
+  return [...rounds.values()].filter(
+    ({ request, endedAt }) =>
+      now - endedAt < maxAge && (request !== 'account' || placedAt - endedAt < accountReadOverAfter),
+  );
 }
 
 const latestOf = (rounds: readonly RoundModel[]) => localMs(Math.max(...rounds.map(({ endedAt }) => endedAt)));

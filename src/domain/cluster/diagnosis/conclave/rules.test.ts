@@ -1,4 +1,6 @@
+import { expect, it } from 'vitest';
 import { aCluster, at } from '../../../../testing/builders';
+import { Replay } from '../../../../testing/replay';
 import { ruleTable, type ClusterState } from '../../../../testing/rule-table';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../../base/ids';
 import type { PollRound } from '../../../replies/observation';
@@ -15,8 +17,8 @@ const expiring = (left: number) => given((ms) => ({ ownExpiry: () => ({ asOf: at
 
 /** A poll of HEALTHZ with every liveness poll, or only with the first. */
 const polled =
-  (change: Partial<PollRound>, { cluster = three, isRepeated = true, denied = [] as string[] } = {}): ClusterState =>
-  (ms, elapsed) => {
+  (change: Partial<PollRound>, { cluster = three, isRepeated = true, denied = [] as string[] } = {}) =>
+  (ms: number, elapsed: number) => {
     const round: PollRound = {
       ...{ id: 1_000_000 + ms, request: 'health', startedAt: at(ms), endedAt: at(ms + 50), responseTimes: new Map() },
       ...{ answered: ['n1', 'n2', 'n3'].map(serverName), undecodable: [], interrupted: false, ...change },
@@ -102,3 +104,16 @@ ruleTable([
     unknown: three,
   },
 ]);
+
+it('one failed read of an account does not keep pollsFailing open while all streams are polled', () => {
+  const replay = new Replay();
+  const isOpenAfter = (from: number, to: number, change: Partial<PollRound>, isRepeated = true) => {
+    for (let ms = from; ms < to; ms += 5000) {
+      const placement = polled({ request: 'placement' })(ms + 1, 0).observations;
+      replay.then(ms + 200, polled(change, { isRepeated })(ms, ms - from).observations, placement);
+    }
+    return replay.findings.some(({ code, phase }) => code === 'pollsFailing' && phase === 'open');
+  };
+  expect(isOpenAfter(0, 240_000, { request: 'account', answered: [] })).toBe(true);
+  expect(isOpenAfter(240_000, 330_000, { request: 'account', answered: [] }, false)).toBe(false);
+});
