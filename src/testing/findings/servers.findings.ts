@@ -155,7 +155,12 @@ describe.concurrent('servers', { timeout }, () => {
         await proveLate({ code: 'serverAbsent', severity: 'P2', cause: nothing, repair: () => back('n2') });
       },
     });
-    // Its third crash.
+    // Its third crash. The rule may miss a process that it has known for less than 5 s.
+    const knownSince = Date.now();
+    await servers.until(
+      (rows) => rows.some(({ name, totalsAt }) => name === 'n2' && (totalsAt ?? 0) > knownSince + 5000),
+      'a later poll of n2',
+    );
     await prove({ code: 'restartLoop', severity: 'P2', subject: 'n2', cause: () => replace('n2'), repair: nothing });
   });
 
