@@ -20,7 +20,8 @@ for (const [policy, state] of [
   ['required', 'aborted'],
   ['best-effort', 'verified'],
 ] as const) {
-  test(`an entry that no audit stream accepts is reported, ${policy}`, async ({ page }) => {
+  const tag = policy === 'required' ? [] : '@matrix';
+  test(`an entry that no audit stream accepts is reported, ${policy}`, { tag }, async ({ page }) => {
     await logIn(page, world, system, { config: { audit: { policy } } });
     const before = await world.cluster.waitForMetaLeader();
     await goTo(page, 'meta');

@@ -83,59 +83,63 @@ async function expiries(): Promise<number> {
   return closed.filter(({ reason }) => reason === 'Authentication Expired').length;
 }
 
-test('across the expiry of two JWTs, the page shows no break and its jobs go on', async ({ page }) => {
-  const errors = hostErrors(page);
-  await open(page, jwts(12).issue);
-  const frame = frameOf(page);
-  await series(page).click();
-  await frame.getByRole('link', { name: 'Publish…' }).click();
-  await frame.getByRole('button', { name: 'Many messages' }).click();
-  await frame.getByLabel('Count', { exact: true }).fill('5000');
-  await frame.getByLabel('Interval (ms)').fill('50');
-  await frame.getByTestId('publish-send').click();
-  await answerHost(page, 'SERIES');
-  await expect(frame.getByTestId('publish-progress')).toHaveAttribute('data-state', 'running');
-  const publishing = page.url();
-  await hostLink(page, 'Key-value').click();
-  await frame.getByRole('link', { name: 'settings' }).click();
-  await expect(frame.getByTestId('key-row')).toHaveCount(1);
-  await expectHostState(page, 'live');
+test(
+  'across the expiry of two JWTs, the page shows no break and its jobs go on',
+  { tag: '@screens' },
+  async ({ page }) => {
+    const errors = hostErrors(page);
+    await open(page, jwts(12).issue);
+    const frame = frameOf(page);
+    await series(page).click();
+    await frame.getByRole('link', { name: 'Publish…' }).click();
+    await frame.getByRole('button', { name: 'Many messages' }).click();
+    await frame.getByLabel('Count', { exact: true }).fill('5000');
+    await frame.getByLabel('Interval (ms)').fill('50');
+    await frame.getByTestId('publish-send').click();
+    await answerHost(page, 'SERIES');
+    await expect(frame.getByTestId('publish-progress')).toHaveAttribute('data-state', 'running');
+    const publishing = page.url();
+    await hostLink(page, 'Key-value').click();
+    await frame.getByRole('link', { name: 'settings' }).click();
+    await expect(frame.getByTestId('key-row')).toHaveCount(1);
+    await expectHostState(page, 'live');
 
-  const breaks: string[] = [];
-  await page.exposeFunction('noteBreak', (what: string) => breaks.push(what));
-  await frame.getByTestId('key-row').evaluate((row) => {
-    const note = Reflect.get(window, 'noteBreak') as (what: string) => void;
-    new MutationObserver(() => {
-      if (!row.isConnected) note('the row was removed');
-      for (const alert of document.querySelectorAll('[role="alert"], [data-problem]'))
-        if (alert.textContent !== '') note(alert.textContent);
-    }).observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
-  });
-  await page.locator('conclave-console').evaluate((element: HTMLElement) => {
-    const note = Reflect.get(window, 'noteBreak') as (what: string) => void;
-    element.addEventListener('conclave-status', ({ detail }) => detail.state !== 'live' && note(detail.state));
-  });
-  // The second one from now is that of the connection on which the keys are being watched, or a later one.
-  const seen = await expiries();
-  await expect.poll(expiries, { timeout: 40_000, intervals: [500] }).toBeGreaterThanOrEqual(seen + 2);
-  await (await settings()).put('after', 'x');
-  await expect(frame.getByTestId('key-row')).toHaveCount(2);
-  expect([breaks, errors]).toEqual([[], []]);
+    const breaks: string[] = [];
+    await page.exposeFunction('noteBreak', (what: string) => breaks.push(what));
+    await frame.getByTestId('key-row').evaluate((row) => {
+      const note = Reflect.get(window, 'noteBreak') as (what: string) => void;
+      new MutationObserver(() => {
+        if (!row.isConnected) note('the row was removed');
+        for (const alert of document.querySelectorAll('[role="alert"], [data-problem]'))
+          if (alert.textContent !== '') note(alert.textContent);
+      }).observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true });
+    });
+    await page.locator('conclave-console').evaluate((element: HTMLElement) => {
+      const note = Reflect.get(window, 'noteBreak') as (what: string) => void;
+      element.addEventListener('conclave-status', ({ detail }) => detail.state !== 'live' && note(detail.state));
+    });
+    // The second one from now is that of the connection on which the keys are being watched, or a later one.
+    const seen = await expiries();
+    await expect.poll(expiries, { timeout: 40_000, intervals: [500] }).toBeGreaterThanOrEqual(seen + 2);
+    await (await settings()).put('after', 'x');
+    await expect(frame.getByTestId('key-row')).toHaveCount(2);
+    expect([breaks, errors]).toEqual([[], []]);
 
-  await page.goBack();
-  await page.goBack();
-  await expect(page).toHaveURL(publishing);
-  const progress = frame.getByTestId('publish-progress');
-  await expect(progress).toHaveAttribute('data-state', 'running');
-  await frame.getByTestId('publish-stop').click();
-  await expect(progress).toHaveAttribute('data-state', 'stopped');
-  const { state } = await (await orders.jetstreamManager()).streams.info('SERIES');
-  await expect(progress).toHaveAttribute('data-stored', String(state.messages));
-  await hostLink(page, 'Activity').click();
-  await expect(frame.getByRole('heading', { level: 1 })).toHaveText('Activity');
-  await expect(frame.getByText(/not responding|connection (was )?lost/i)).toHaveCount(0);
-  expect(await frame.locator('html').evaluate(() => indexedDB.databases())).toEqual([]);
-});
+    await page.goBack();
+    await page.goBack();
+    await expect(page).toHaveURL(publishing);
+    const progress = frame.getByTestId('publish-progress');
+    await expect(progress).toHaveAttribute('data-state', 'running');
+    await frame.getByTestId('publish-stop').click();
+    await expect(progress).toHaveAttribute('data-state', 'stopped');
+    const { state } = await (await orders.jetstreamManager()).streams.info('SERIES');
+    await expect(progress).toHaveAttribute('data-stored', String(state.messages));
+    await hostLink(page, 'Activity').click();
+    await expect(frame.getByRole('heading', { level: 1 })).toHaveText('Activity');
+    await expect(frame.getByText(/not responding|connection (was )?lost/i)).toHaveCount(0);
+    expect(await frame.locator('html').evaluate(() => indexedDB.databases())).toEqual([]);
+  },
+);
 
 test('an upload that outlasts its JWT says so, and leaves nothing', { tag: '@verify' }, async ({ page }) => {
   const files = await askUntilAnswered('the store', () => orders.jetstream({ timeout: 2000 }).views.os('files'));

@@ -266,7 +266,8 @@ const offered: readonly (readonly [EmbedScope, readonly string[], readonly strin
 ];
 
 for (const [scope, onStream, onConsumer] of offered) {
-  test(`the scope ${scope} offers its own controls and no others`, async ({ page }) => {
+  const tag = scope === 'stream-delete' || scope === 'publish' ? [] : '@matrix';
+  test(`the scope ${scope} offers its own controls and no others`, { tag }, async ({ page }) => {
     const opened = await open(page, { scopes: ['read', scope] });
     const { frame, name } = opened;
     await expect.poll(() => offeredActions(frame)).toEqual(onStream);

@@ -29,7 +29,7 @@ test(
   },
 );
 
-test('the read-only pages show the same state without any actions', async ({ page }) => {
+test('the read-only pages show the same state without any actions', { tag: '@screens' }, async ({ page }) => {
   const world = await startWorld();
   try {
     for (const document of ['wall.html', 'embed.html']) {

@@ -12,7 +12,7 @@ export const size = /** @type {Size} */ (process.env[sizeVariable] ?? 'full');
  * How many tests Playwright runs. These numbers do not grow: for one more, another moves to a cheaper tier or is tagged
  * `@verify`.
  */
-export const browserTests = { quick: 9, full: 182 };
+export const browserTests = { quick: 9, full: 174 };
 
 /** In CPU minutes on the reference machine of `machine-speed.mjs`. They do not grow either. */
 export const budgets = { quick: 6, full: 25 };
