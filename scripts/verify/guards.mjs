@@ -110,6 +110,7 @@ export const guards = {
     ),
     ...within('src/domain/cluster', 'model/usable-votes diagnosis/assess diagnosis/bearing topology/stalled-routes'),
     ...['src/engine/modules/assessment/', 'src/engine/modules/maintenance/', 'src/service/maintenance/'],
+    ...['src/collect/rounds/coalescer', 'src/engine/serving/watch-board'],
   ],
   'automation/slow-link': within('src/service', 'check/ maintenance/'),
   'automation/check': ['src/service/check/'],

@@ -50,7 +50,7 @@ export const parts = {
   'matrix/servers': {
     what: 'The tests on real servers, with their older release lines and all their cases',
     ...onServers('real', ...otherRealTests()),
-    load: 'busy',
+    load: 'suite',
   },
   'matrix/page': {
     what: 'The browser tests tagged @matrix: themes, states and sizes',

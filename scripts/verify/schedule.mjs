@@ -2,8 +2,8 @@
 /**
  * Which parts of `verify` run at the same time. Most parts wait for elections, polls and time limits, so several fit on a
  * core. There are places for such parts, and other places for those that keep a core busy. Whenever a place is free, the
- * first part of its kind in the queue starts. A suite of browser tests is a busy part with a worker for each core, so only
- * one runs at a time. A part that measures time has the machine to itself.
+ * first part of its kind in the queue starts. A suite is a busy part with a worker for each core, so only one runs at a
+ * time. A part that measures time has the machine to itself.
  */
 
 /** @typedef {'waiting' | 'busy' | 'suite' | 'alone'} Load */
