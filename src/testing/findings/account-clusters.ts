@@ -52,7 +52,8 @@ const calloutIssuer = createAccount();
 export function limitedAccounts(limits: Readonly<Record<string, string>>, health: 'stream' | 'singleton'): string {
   const names = Object.keys(limits);
   const user = (name: string, more = '') => `{ user: ${name}, password: "${passwordOf(name).password}" ${more} }`;
-  const requests = ['JSZ', 'STATSZ', 'IDZ', 'HEALTHZ'].map((what) => `$SYS.REQ.SERVER.*.${what}`);
+  const ofServers = ['JSZ', 'STATSZ', 'IDZ', 'HEALTHZ'].map((what) => `$SYS.REQ.SERVER.*.${what}`);
+  const requests = [...ofServers, '$SYS.REQ.ACCOUNT.*.JSZ'];
   const each = (items: readonly string[], line: (item: string) => string) => items.map(line).join('\n');
   return `accounts {
   "$SYS" {
