@@ -62,6 +62,12 @@ export class CopyLab {
     return this;
   }
 
+  /** The link begins again at an earlier message, and the stream stores these a second time. */
+  repeat(messages: number): this {
+    this.truth.copied += messages;
+    return this;
+  }
+
   get #gone(): number {
     const { maxMessages = 'unlimited', retention } = this.options.upstream ?? {};
     const byLimit = maxMessages === 'unlimited' ? 0 : Math.max(0, this.#last - Number(maxMessages));

@@ -23,8 +23,13 @@ const ofOutage: readonly FindingCode[] = [
 ];
 
 export function judgeFlow(one: FlowCase, { codes, links }: Heard, line: string) {
-  const total = (figure: 'skipped' | 'waiting' | 'twice') => links.reduce((sum, { truth }) => sum + truth[figure], 0);
+  const total = (figure: 'skipped' | 'waiting' | 'twice' | 'repeated') =>
+    links.reduce((sum, { truth }) => sum + truth[figure], 0);
   const [isLossy, isStalled, isDoubled] = [total('skipped') > 0, total('waiting') > 0, total('twice') > 0];
+  const isRepeated = total('repeated') > 0;
+  // No figure of the servers shows repeats that are fewer than the sequences which a link has passed without storing them.
+  const showsRepeats =
+    !one.isFiltered && !one.isRecreated && ['none', 'small'].includes(one.extra) && !isLossy && !isStalled;
   const hasOutage = [...one.from, one.to].some((site) => site !== 'hub') || one.isRecreated;
   // Thirty seconds after its start, 2.11 deletes the consumers of all links as orphans.
   const isInterrupted = hasOutage || line === '2.11';
@@ -34,6 +39,7 @@ export function judgeFlow(one: FlowCase, { codes, links }: Heard, line: string) 
     ...(hasOutage || isLossy || isStalled ? ofOutage : []),
     ...(isLossy || isStalled ? ofLoss : []),
     ...(isInterrupted && isUncountable(one) ? (['upstreamMayBeSkipped'] as const) : []),
+    ...(isRepeated ? (['upstreamRepeated'] as const) : []),
     ...(isDoubled ? (['upstreamDoubled'] as const) : []),
   ];
   const errors = [
@@ -41,11 +47,12 @@ export function judgeFlow(one: FlowCase, { codes, links }: Heard, line: string) 
     ...(isLossy && !has(ofLoss) && !(one.account === 'BARE' && has(ofStall)) ? ['the loss raised no finding'] : []),
     ...(isStalled && !has(ofStall) && !(isLeftBehind && has(ofLoss)) ? ['the stall raised no finding'] : []),
     ...(isDoubled && !has(['upstreamDoubled']) ? ['the duplicates raised no finding'] : []),
+    ...(isRepeated && showsRepeats && !has(['upstreamRepeated']) ? ['the repeats raised no finding'] : []),
     ...[...codes].filter((code) => !allowed.includes(code)).map((code) => `false finding ${code}`),
     // The balance of a link starts again with its upstream.
     ...(one.isRecreated ? [] : links.flatMap(({ truth, balance }) => outOfBounds(truth, balance))),
   ];
-  const kind = isLossy ? 'loss' : isStalled ? 'stall' : isDoubled ? 'duplicates' : 'healthy';
+  const kind = isLossy ? 'loss' : isStalled ? 'stall' : isDoubled ? 'duplicates' : isRepeated ? 'repeats' : 'healthy';
   return { kind, errors };
 }
 
@@ -58,7 +65,8 @@ function isUncountable({ isFiltered, extra, kind, limit, retention }: FlowCase):
 function outOfBounds(truth: TrueCounts, balance: CopyBalance | undefined): readonly string[] {
   if (balance === undefined) return ['no balance'];
   const text = ({ least, most }: Bounds) => `${least} to ${most}`;
+  const withRepeats = { ...truth, copied: truth.copied + truth.repeated };
   return (['copied', 'skipped', 'waiting', 'twice'] as const)
-    .filter((figure) => truth[figure] < balance[figure].least || truth[figure] > balance[figure].most)
+    .filter((figure) => withRepeats[figure] < balance[figure].least || truth[figure] > balance[figure].most)
     .map((figure) => `${figure} is ${truth[figure]}, not ${text(balance[figure])}`);
 }

@@ -18,6 +18,8 @@ export interface TrueCounts {
   readonly skipped: number;
   readonly waiting: number;
   readonly twice: number;
+  /** How often the link delivered a message that it had delivered before. */
+  readonly repeated: number;
   /** The link has copied a later message than all that wait, so it has left those behind and is not stalled. */
   readonly hasMovedOn: boolean;
 }
@@ -27,6 +29,8 @@ export class Flow {
   readonly #accepted = new Map<FlowSite, Map<string, number>>();
   /** By how each id came: through the link, or directly. */
   readonly #stored = { copied: new Set<string>(), direct: new Set<string>() };
+  /** The id of each message that came through the link again. */
+  readonly #repeated: string[] = [];
   #sent = 0;
 
   constructor(
@@ -41,7 +45,9 @@ export class Flow {
     client.subscribe(`stored.${one.name}.>`, {
       callback: (_, { data, headers }) => {
         const isCopied = one.kind === 'mirror' || headers?.has('Nats-Stream-Source');
-        this.#stored[isCopied ? 'copied' : 'direct'].add(new TextDecoder().decode(data.subarray(0, 40)).trim());
+        const id = new TextDecoder().decode(data.subarray(0, 40)).trim();
+        if (isCopied && this.#stored.copied.has(id)) this.#repeated.push(id);
+        this.#stored[isCopied ? 'copied' : 'direct'].add(id);
       },
     });
     await client.flush();
@@ -78,6 +84,7 @@ export class Flow {
       skipped: missing.length - waiting,
       waiting,
       hasMovedOn: accepted.some(([id, sequence]) => copied.has(id) && sequence > Math.max(...held)),
+      repeated: this.#repeated.filter((id) => id.startsWith(site)).length,
       twice: accepted.filter(([id]) => copied.has(id) && direct.has(id)).length,
     };
   }

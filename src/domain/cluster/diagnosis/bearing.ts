@@ -126,6 +126,7 @@ const bearings: Readonly<Record<FindingCode, Bearing>> = {
   upstreamMayBeSkipped: 'none',
   upstreamDropsSoon: 'none',
   upstreamDoubled: 'none',
+  upstreamRepeated: 'none',
   replicasRemoved: 'none',
   streamThreshold: 'none',
   consumerStalled: 'none',

@@ -17,6 +17,7 @@ export const intendableCodes = [
   'upstreamMayBeSkipped',
   'upstreamDropsSoon',
   'upstreamDoubled',
+  'upstreamRepeated',
   'replicasRemoved',
   'messagesUnreachable',
   'messagesDiscarded',

@@ -158,6 +158,16 @@ export default {
       'Check for pairs of equal messages, of which one has the header Nats-Stream-Source.\nRemove these subjects from {{name}}, or deny them on the leaf node connection with deny_exports.\nIf they are denied already, and {{name}} has publishers of its own on them, choose This is intended.',
     avoid: 'Do not remove the source: only it delivers what was published during an outage.',
   },
+  upstreamRepeated: {
+    title_one: '{{subject}} has copied messages more than once',
+    title_other: '{{subject}} have copied messages more than once',
+    evidence:
+      '{{name}} has stored more messages than it can have read from {{upstreams}}. This was first seen at {{since}}, and last at {{last}}. Stored again: at least {{messages}}.',
+    risk: 'Its consumers process these messages again. No message is missing because of this.',
+    steps:
+      'Read the messages that {{name}} stored at these times. The header Nats-Stream-Source has the sequence in the upstream, which goes back where the source began again.\nDelete the repeated messages, if consumers have not processed them yet.\nTo have the server drop such messages, publish with a Nats-Msg-Id, and give {{name}} a duplicate_window that is longer than an outage.',
+    avoid: 'Do not create the source or the stream again: it would copy everything that the upstream still has.',
+  },
   streamLagging: {
     title_one: '{{subject}} is lagging behind an upstream',
     title_other: '{{subject}} are lagging behind an upstream',

@@ -134,6 +134,15 @@ export default {
       '检查是否有成对的相同消息，其中一条带有消息头 Nats-Stream-Source。\n从 {{name}} 中移除这些主题，或在叶子节点连接上用 deny_exports 拒绝它们。\n如果它们已被拒绝，且 {{name}} 在这些主题上有自己的发布者，请选择“这符合预期”。',
     avoid: '不要移除该源：只有它会投递中断期间发布的消息。',
   },
+  upstreamRepeated: {
+    title_other: '{{subject}} 多次复制了相同的消息',
+    evidence:
+      '{{name}} 存储的消息多于它可能从 {{upstreams}} 读取的消息。首次发现于 {{since}}，最近一次是 {{last}}。再次存储的消息：至少 {{messages}} 条。',
+    risk: '其消费者会再次处理这些消息。不会因此缺少消息。',
+    steps:
+      '读取 {{name}} 在这些时间存储的消息。消息头 Nats-Stream-Source 含有上游中的序列号，它在源重新开始的位置会回退。\n如果消费者尚未处理，请删除重复的消息。\n若要让服务器丢弃此类消息，请在发布时带上 Nats-Msg-Id，并为 {{name}} 设置长于中断时间的 duplicate_window。',
+    avoid: '不要重新创建该源或该流：它会复制上游仍保留的全部消息。',
+  },
   streamLagging: {
     title_other: '{{subject}} 滞后于某个上游',
     evidence: '{{name}} 没有追上 {{upstream}}，滞后 {{lag}} 条消息。',

@@ -43,6 +43,7 @@ export const workGuides: Guides<(typeof workCodes)[number]> = {
   upstreamMayBeSkipped: onItsPage,
   upstreamDropsSoon: () => [screens('flows')],
   upstreamDoubled: onItsPage,
+  upstreamRepeated: onItsPage,
   streamLagging: () => [screens('topology')],
   consumerUnbound: () => [screens('clients')],
   consumerNoPulls: () => [screens('clients')],

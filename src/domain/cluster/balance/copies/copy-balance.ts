@@ -31,6 +31,7 @@ export interface CopyBalance {
   readonly error: string | null;
   readonly since: LocalMs;
   readonly asOf: LocalMs;
+  /** May include messages that the link has delivered more than once. */
   readonly copied: Bounds;
   /** Removed from the upstream before they were copied. */
   readonly skipped: Bounds;

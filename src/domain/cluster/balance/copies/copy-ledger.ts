@@ -8,6 +8,7 @@ import type { StreamReading } from '../reading';
 import { extendSpell, type LossSpell } from '../spell';
 import { Doubling } from './doubling';
 import { goneUpTo, isLinkInContact, LinkLedger, linkReading, type LinkReading } from './link-ledger';
+import { Repeats } from './repeats';
 import { isSameStream } from './same-stream';
 import { mayDropDuplicates, settle, type Skip } from './settlement';
 import { CopyShortfall, showsGaps } from './shortfall';
@@ -52,6 +53,7 @@ export class CopyLedger {
   /** The stream stores nothing but what its counted links deliver, and shows what they skip. */
   isExact = false;
   readonly doubling = new Doubling();
+  readonly repeats = new Repeats();
   /** The stream's last sequence when each link was first compared. */
   readonly #startSeqs = new WeakMap<LinkLedger, number>();
   /** By `idOf`: the upstream that each link had last, also while none is listed. */
@@ -145,6 +147,7 @@ export class CopyLedger {
     for (const one of all) if (!one.takesAll) this.#settle([one], { shortfall: 0, open: 0, isExact: false }, before);
     this.#account(counted, before, stream);
     this.doubling.enter(row, stream, all);
+    this.repeats.enter(stream, all.length === stream.config.sourcesOf.length ? all : []);
   }
 
   /** A source may have read from a new upstream before that is in view, so its ledger begins at the previous reading. */

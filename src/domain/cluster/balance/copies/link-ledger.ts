@@ -10,7 +10,7 @@ import { uncounted } from './copy-balance';
 import type { WatchedUpstream } from './watched-upstream';
 
 /** A server gives up a silent consumer within this time, and then ignores whatever of it is still under way (ms). */
-const givenUpAfter: DurationMs = 25_000;
+export const givenUpAfter: DurationMs = 25_000;
 
 /** One link in one reading of the stream that copies, between two readings of its upstream. */
 export interface LinkReading {

@@ -204,6 +204,7 @@ export const readinessItems = [
       'upstreamMayBeSkipped',
       'upstreamDropsSoon',
       'upstreamDoubled',
+      'upstreamRepeated',
     ],
   }),
   item('consumers', {

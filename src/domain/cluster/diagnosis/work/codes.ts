@@ -17,6 +17,7 @@ export const workCodes = [
   'upstreamMayBeSkipped',
   'upstreamDropsSoon',
   'upstreamDoubled',
+  'upstreamRepeated',
   'replicasRemoved',
   'streamThreshold',
   'consumerStalled',

@@ -9,7 +9,7 @@ import { streamLimits } from './stream-limits';
 import { outOfReach } from './stream-reach';
 import { consumerCount, streamWithoutConsumer } from './stream-readers';
 import { upstreamLag } from './upstream-lag';
-import { upstreamDoubled, upstreamDropsSoon, upstreamSkipped } from './upstream-loss';
+import { upstreamDoubled, upstreamDropsSoon, upstreamRepeated, upstreamSkipped } from './upstream-loss';
 import { upstreamRecreated } from './upstream-recreated';
 import { upstreamStalled } from './upstreams';
 
@@ -24,6 +24,7 @@ export function workRules(): readonly ScheduledRule[] {
     upstreamSkipped(),
     upstreamDropsSoon(),
     upstreamDoubled(),
+    upstreamRepeated(),
     replicasRemoved(),
     streamThresholds(),
     consumerFlow(),

@@ -92,3 +92,29 @@ describe.each(['source', 'older source'] as const)('a stream with subjects of it
     expect([apart.run(40).findings, denied.run(40).findings]).toEqual([[], []]);
   });
 });
+
+describe.each(['source', 'older source'] as const)('a %s that resumes after an outage', (kind) => {
+  const cut = (options = {}) =>
+    new CopyLab({ kind, ...options }).run(20, { messages: 100 }).run(40, { messages: 200, connection: 'cut' });
+
+  it('is reported with the number of messages that it has delivered again', () => {
+    const lab = cut().repeat(50).run(20, { messages: 100 }).run(60);
+    expect(lab.findings).toEqual(['upstreamRepeated P2']);
+    expect(lab.watch.find('upstreamRepeated')?.values).toMatchObject({ messages: 50, upstreams: ['UP'] });
+  });
+
+  it('is also reported if its upstream is a work queue', () => {
+    const lab = cut({ upstream: { retention: 'workqueue' } }).run(60);
+    expect(lab.repeat(7).run(60).watch.find('upstreamRepeated')?.values).toMatchObject({ messages: 7 });
+  });
+
+  it('is not reported if it only catches up, also after a stall', () => {
+    const stalled = new CopyLab({ kind }).run(90, { messages: 300, connection: 'stuck' });
+    expect([cut().run(120).findings, stalled.run(120).findings]).toEqual([[], []]);
+  });
+
+  it('is not blamed for the delete markers that the server stores', () => {
+    const lab = cut({ stream: { other: { subject_delete_marker_ttl: 1e9 } } });
+    expect(lab.repeat(50).run(120).findings).toEqual([]);
+  });
+});

@@ -95,3 +95,16 @@ export function upstreamDoubled(): FindingRule {
     return null;
   });
 }
+
+/** A stream has stored more messages than its sources can have read, so they have delivered some again. */
+export function upstreamRepeated(): FindingRule {
+  return eachStream<never>('upstreamRepeated', (one) => {
+    const copies = one.sources.balances.copies.ledgers.get(one.row.key);
+    const repeated = copies?.repeats.found;
+    if (!repeated || one.stamp.at - repeated.lastAt > one.threshold('lost-within')) return null;
+    const { count, since, lastAt } = repeated;
+    const upstreams = [...copies.links.keys()];
+    const values = { messages: count, upstreams, since: { time: since }, last: { time: lastAt } };
+    return { code: 'upstreamRepeated', severity: 'P2', values, since };
+  });
+}
