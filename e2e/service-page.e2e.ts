@@ -143,7 +143,7 @@ test(
     await expect(page.getByText(/\d\/\d responding/)).toHaveCount(0);
     await expect(page.getByTestId('answered')).toHaveText('—/5 responding');
     await expect(latestLeader).toHaveAttribute('data-kind', 'unseen');
-    await expect(page.getByText(/no change since/)).toHaveCount(0);
+    await expect(page.getByText(/no change of leader since/)).toHaveCount(0);
     await expect(routes).toHaveText(/^—/);
     await expect(topology.getByTestId('topology-cluster')).toContainText('— / 10 routes');
   },

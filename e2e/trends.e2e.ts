@@ -108,6 +108,7 @@ test(
   { tag: '@verify' },
   async ({ page }) => {
     const victim = await holderOf(world.cluster, 'ORDERS', 'RETURNS');
+    await page.getByRole('button', { name: 'Table', exact: true }).click();
     await expect(serverRow(page, victim).getByTestId('rate')).toHaveAttribute('data-value', /\d/, settled);
     await world.cluster.kill(victim);
     await expect(page.getByTestId('overview-sentence')).toHaveText('Outage', settled);

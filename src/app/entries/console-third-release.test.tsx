@@ -42,7 +42,7 @@ it('every page of the third release still has its address', () => {
 
 /** Each page with the tables that it exports, in their order on it. */
 const tablesByPage = {
-  overview: ['overview-servers'],
+  'overview?view=table': ['overview-servers'],
   meta: ['meta-peers'],
   servers: ['servers'],
   clients: ['clients'],
@@ -65,7 +65,7 @@ it('every table of the third release is still exported with all its fields', { t
   const files = Object.values(tablesByPage).flatMap((tables) => tables.flatMap((one) => [`${one}.csv`, `${one}.json`]));
   expect(files.sort()).toEqual(readdirSync(releasedPath('exports/tables')).sort());
   const cluster = generateCluster({ servers: 4, streams: 0, accounts: ['APP'], imports: ['APP'] });
-  addStream(cluster, 'APP', 'ORDERS', ['n1', 'n2', 'n3'], { consumers: ['worker'] });
+  addStream(cluster, 'APP', 'ORDERS', ['n1', 'n2', 'n3'], { consumers: ['worker'] }).behind.set('n3', 5);
   const { goTo } = await openConsole(code, cluster, 'overview');
   const saved: Blob[] = [];
   vi.stubGlobal('Blob', NodeBlob);

@@ -7,6 +7,7 @@ import type { CopyBalance } from '../../domain/cluster/balance/copies/copy-balan
 import type { FindingRecord } from '../../domain/cluster/diagnosis/finding-record';
 import type { IncidentRecord } from '../../domain/cluster/incidents/incident';
 import type { LagBoard, LagSeries } from '../../domain/cluster/lag/lag-model';
+import type { ServerLag } from '../../domain/cluster/lag/server-lag';
 import type { LeaderHistory } from '../../domain/cluster/meta/leader-history';
 import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
 import type { ConsumersBehind } from '../../domain/cluster/trends/consumers-behind';
@@ -31,6 +32,8 @@ export const historyContract = {
   'watch:leaderships': topic<LeaderHistory>(ofCluster('viewer', 'read')),
   /** One row: the lagging replicas, worst first. */
   'watch:lag': topic<LagBoard>(ofAccount('wall', 'read')),
+  /** One row for each server that holds replicas of replicated streams. */
+  'watch:serverLag': topic<ServerLag>(ofAccount('wall', 'read')),
   /** Lag over time, for the replicas of the stream in the filter or else the worst on the board. */
   'watch:lagHistory': topic<LagSeries>(ofAccount('viewer', 'read')),
   /** At most one row: the history that the filter's `trend` selects. */

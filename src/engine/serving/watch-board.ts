@@ -16,6 +16,7 @@ const urgent: readonly TopicName[] = ['cluster', 'servers', 'incidents', 'stopDe
 /** The lists, which may need many patches. */
 const lists: readonly TopicName[] = [
   'firstStreams',
+  'serverLag',
   'trend',
   'incidentRecords',
   'findingRecords',

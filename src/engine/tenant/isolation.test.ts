@@ -83,6 +83,7 @@ const isTrend: Record<TopicName, boolean> = {
   stopGrant: false,
   stopDecision: false,
   ...{ audit: false, leaderships: false, evacuation: false, raftLog: false, lag: false, lagHistory: false },
+  serverLag: false,
   topology: false,
   runs: false,
   runSteps: false,

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { streamPlace } from '../../domain/base/ids';
 import { messageLagOf } from '../../domain/cluster/lag/board';
 import type { LagBoard, LagRow } from '../../domain/cluster/lag/lag-model';
-import { useLagBoard, useLagHistory } from '../../state/cluster/use-lag';
+import { useLagBoard, useLagHistory, useServerLag } from '../../state/cluster/use-lag';
 import { useCluster, useServers } from '../../state/cluster/use-rows';
 import { useStreams } from '../../state/cluster/use-streams';
 import { useMoreAccessHref } from '../../state/sign-in/use-more-access';
@@ -28,6 +28,7 @@ import { CoverageNote } from '../../widgets/coverage';
 import { BoardTable } from '../../widgets/lag/board-table';
 import { describeLagBoard, historyNote } from '../../widgets/lag/board-text';
 import { HistoryPanel } from '../../widgets/lag/history-panel';
+import { ServerLagTable } from '../../widgets/lag/server-lag-table';
 import { PartialChip } from '../../widgets/partial-chip';
 import { StreamNames } from '../../widgets/stream-names';
 
@@ -97,6 +98,7 @@ function Board({ board }: { readonly board: LagBoard }) {
     [board.rows],
   );
   const hasUnknown = board.unknown > 0;
+  if (board.rows.length === 0 && board.use.kept + board.use.dropped === 0) return <ByServer board={board} />;
   return (
     <>
       <Panel
@@ -136,7 +138,27 @@ function Board({ board }: { readonly board: LagBoard }) {
         </Panel>
       )}
       <History board={board} />
+      <ByServer board={board} />
     </>
+  );
+}
+
+/** While no replica has lagged, this is all that the page shows. */
+function ByServer({ board }: { readonly board: LagBoard }) {
+  const { t } = useTranslation();
+  const key = useClusterKey();
+  const cluster = useCluster();
+  const { rows } = useServerLag();
+  if (rows.length === 0) return null;
+  return (
+    <Panel
+      title={t('lag:servers.title')}
+      right={<PartialChip cluster={cluster} of={['placement', 'account']} />}
+      padding="none"
+    >
+      <ServerLagTable rows={rows} hrefOf={({ server }) => paths.server(key, server)} />
+      <p className="type-small border-t border-line px-3 py-2 text-text-3">{historyNote(t, board)}</p>
+    </Panel>
   );
 }
 

@@ -19,12 +19,11 @@ import { Reasons, Verdict } from './headline';
 import { HistoryPanel } from './history-panel';
 import { ProblemList, QuietLists } from './incidents/incident-lists';
 import { useIsCurrent } from './incidents/use-is-current';
-import { MetaPanel } from './meta-panel';
 import { ServersPanel } from './servers-panel';
 import { Tiles } from './tiles';
 import { WebhookLine, WebhookWarning } from './webhook-state';
 
-/** One word, then four figures or what is wrong, then time. */
+/** One word, then four figures or what is wrong, then the servers, then time. */
 export function OverviewPage() {
   const { t } = useTranslation();
   const cluster = useCluster();
@@ -54,10 +53,6 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
   const [Later] = useState(() => (document.querySelector('#content h1') === null ? Fragment : Deferred));
   const listed = { incidents, selected, isCurrent };
   const hasWebhook = useMay('webhookStatus');
-  // A tenant learns of a meta group's trouble from the verdict.
-  const metas = tenant === undefined ? cluster.metas : [];
-  // Any other meta group is one line above the servers.
-  const troubledMetas = metas.filter(({ mark }) => mark === 'crit');
   // Beside the verdict where there is room, and otherwise below what is wrong.
   const span = (
     <>
@@ -76,18 +71,10 @@ function Overview({ cluster }: { readonly cluster: ClusterRow }) {
       {!isDegraded(cluster.problems) && <Tiles cluster={cluster} servers={servers.rows} trend={trend} />}
       <ProblemList {...listed} problems={cluster.problems} />
       {hasWebhook && <WebhookWarning />}
-      {troubledMetas.map((meta) => (
-        <MetaPanel key={meta.domain} meta={meta} servers={servers.rows} />
-      ))}
+      <ServersPanel cluster={cluster} servers={servers} range={range} />
       <div className="flex flex-wrap items-center gap-x-3 gap-y-1 @3xl:hidden">{span}</div>
-      <HistoryPanel {...chart} path={accounts.find(({ id }) => id === tenant)?.name ?? ''} />
       <Later>
-        <ServersPanel
-          cluster={cluster}
-          servers={servers}
-          metas={metas.filter((meta) => !troubledMetas.includes(meta))}
-          range={range}
-        />
+        <HistoryPanel {...chart} path={accounts.find(({ id }) => id === tenant)?.name ?? ''} />
       </Later>
       <Deferred>
         <QuietLists {...listed} />

@@ -1,79 +1,69 @@
-import { useMemo } from 'react';
+import * as v from 'valibot';
 import type { ClusterRow } from '../../contract/features/cluster';
-import type { MetaGroup, ServerModel } from '../../domain/cluster/model/cluster-model';
+import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import type { TimeRange } from '../../domain/cluster/trends/trend';
-import { useRowTrends } from '../../state/cluster/use-trends';
 import type { TopicListing } from '../../state/engine/row-store';
-import { useClusterKey } from '../../state/use-page-search';
-import { literal } from '../../text/literal';
-import { joinFacts } from '../../text/locale';
+import { searchChoice, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { paths } from '../../text/paths';
-import { TableSkeleton } from '../../ui/data-table/table-skeleton';
 import { EmptyState } from '../../ui/empty-state';
 import { Panel } from '../../ui/panel';
+import { Segmented } from '../../ui/segmented';
+import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { MetaLeader } from '../../widgets/meta/leader';
 import { PartialChip } from '../../widgets/partial-chip';
-import { serverTrendColumns } from '../../widgets/server-columns/trend';
-import { ServerTable, useServerColumns } from '../../widgets/server-table';
+import { ClusterPicture } from './picture/cluster-picture';
+import { MetaLine } from './picture/meta-line';
+import { ServersTable } from './servers-table';
 
 interface ServersPanelProps {
   readonly cluster: ClusterRow;
   readonly servers: TopicListing<ServerModel>;
-  /** The meta groups that have no panel of their own. */
-  readonly metas: readonly MetaGroup[];
   readonly range: TimeRange;
 }
 
-/** The columns that show unless the user chooses otherwise. */
-const shown = ['server', 'cluster', 'tags', 'leads', 'copies', 'storage', 'cpu'];
+const search = v.object({ view: searchChoice(['', 'picture', 'table']) });
+const noMetas = [] as const;
+/** With more servers the table comes first, because it renders only the rows that are in view. */
+const maxPictured = 100;
 
-/** Each server's share of the work. */
-export function ServersPanel({ cluster, servers, metas, range }: ServersPanelProps) {
+/** The servers as a picture of the cluster, or as a table that can be exported. */
+export function ServersPanel({ cluster, servers: { rows, loaded }, range }: ServersPanelProps) {
   const { t } = useTranslation();
   const key = useClusterKey();
+  const [{ view: chosen }, set] = usePageSearch(search);
+  const view = chosen || (rows.length > maxPictured ? 'table' : 'picture');
   const isTenant = cluster.tenant !== undefined;
-  const all = useServerColumns(servers.rows, isTenant ? 'tenant' : 'health');
-  const trends = useRowTrends(isTenant ? null : 'server', range);
-  const columns = useMemo(
-    () =>
-      [
-        ...all.map((column) =>
-          isTenant || shown.includes(column.id)
-            ? { ...column, ...(column.id === 'tags' && { priority: 3 as const }) }
-            : { ...column, isHidden: true },
-        ),
-        ...(isTenant ? [] : serverTrendColumns(t, trends, range)),
-        // The tiles have the totals.
-      ].map(({ total: _, ...column }) => column),
-    [t, all, isTenant, trends, range],
-  );
+  // A tenant learns of a meta group's trouble from the verdict.
+  const metas = isTenant ? noMetas : cluster.metas;
+  const hasServers = loaded && rows.length > 0;
   return (
     <Panel
       title={<a href={paths.servers(key)}>{t('servers:title')}</a>}
       right={
         <>
           <PartialChip cluster={cluster} of={['statsz', 'placement']} />
-          {metas.map((meta) => (
-            <a key={meta.domain} href={paths.meta(key)} className="flex items-center gap-2 text-text-2 hover:underline">
-              {joinFacts([t('meta:title'), literal(meta.domain)])}
-              <MetaLeader meta={meta} />
-            </a>
-          ))}
+          <Segmented
+            label={t('overview:picture.view')}
+            current={view}
+            options={(['picture', 'table'] as const).map((id) => ({ id, label: t(`overview:picture.views.${id}`) }))}
+            onChoose={(next) => set({ view: next })}
+          />
         </>
       }
-      padding="none"
+      padding={loaded ? 'none' : 'normal'}
     >
-      {servers.loaded ? (
-        <ServerTable
-          name="overview-servers"
-          columns={columns}
-          servers={servers.rows}
-          hrefOf={(server) => paths.server(key, server.name)}
-          empty={<EmptyState title={t('servers:none')} />}
-        />
-      ) : (
-        <TableSkeleton label={t('model:loading')} lines={5} />
+      {!loaded && <Skeleton label={t('model:loading')} lines={5} />}
+      {loaded && !hasServers && <EmptyState title={t('servers:none')} />}
+      {hasServers && view === 'picture' && <ClusterPicture servers={rows} metas={metas} />}
+      {hasServers && view === 'table' && (
+        <>
+          {metas.map((meta) => (
+            <div key={meta.domain} className="border-b border-line px-2 py-1">
+              <MetaLine meta={meta} />
+            </div>
+          ))}
+          <ServersTable servers={rows} isTenant={isTenant} range={range} />
+        </>
       )}
     </Panel>
   );

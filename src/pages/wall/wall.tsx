@@ -11,6 +11,7 @@ import type { Liveness } from '../../widgets/wall/liveness';
 import type { WallPage, WallSettings } from '../../widgets/wall/wall-settings';
 import { attentionOf } from './attention';
 import { IncidentPicture, titleOf } from './incident-picture';
+import { ClusterPage } from './pages/cluster-page';
 import { ConsumersPage } from './pages/consumers-page';
 import { EventsPage } from './pages/events-page';
 import { FindingsPage } from './pages/findings-page';
@@ -31,6 +32,7 @@ import { WallScreen } from './wall-screen';
 
 const pages: Readonly<Record<WallPage, ComponentType<WallPageProps>>> = {
   verdict: VerdictPage,
+  cluster: ClusterPage,
   servers: ServersPage,
   placement: PlacementPage,
   lag: LagPage,

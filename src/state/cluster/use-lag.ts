@@ -1,5 +1,6 @@
 import type { StreamKey } from '../../domain/base/ids';
 import type { LagBoard, LagSeries } from '../../domain/cluster/lag/lag-model';
+import { toStaleServerLag, type ServerLag } from '../../domain/cluster/lag/server-lag';
 import { toStaleLagBoard } from '../../domain/cluster/lag/stale-lag-board';
 import type { RaftLog } from '../../domain/cluster/raft-log/raft-log';
 import { toStaleRaftLog } from '../../domain/cluster/raft-log/stale-raft-log';
@@ -16,6 +17,11 @@ export function useRaftLog(stream: StreamKey): RaftLog | null {
 /** The lagging replicas, worst first. `null` until the first model. */
 export function useLagBoard(): LagBoard | null {
   return useRow('lag', {}, toStaleLagBoard);
+}
+
+/** The lag of each server's replicas. A server without a replica of a replicated stream has no row. */
+export function useServerLag(): TopicListing<ServerLag> {
+  return useRows('serverLag', {}, toStaleServerLag);
 }
 
 /** Lag over time, for a stream's replicas or else the worst on the board. */

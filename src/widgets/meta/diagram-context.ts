@@ -11,8 +11,7 @@ export interface DiagramSelection {
 /** Interaction state shared by all parts of a diagram. */
 export interface MetaDiagramContext {
   readonly asOf: MetaGroup['asOf'];
-  /** `null` makes each peer a link to its server. */
-  readonly pick: DiagramSelection | null;
+  readonly pick: DiagramSelection;
   readonly hrefOf: (server: ServerName) => string;
   readonly roving: RovingFocus;
 }

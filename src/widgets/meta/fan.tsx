@@ -3,6 +3,7 @@ import { Fragment, type ReactNode } from 'react';
 import { peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/meta/arrange';
 import type { MetaPeer } from '../../domain/cluster/model/cluster-model';
 import { useTranslation } from '../../ui/translate';
+import { Crown } from '../crown';
 import { Name } from '../name';
 import { usePeerStatusText } from '../use-peer-status-text';
 import type { MetaDiagramContext } from './diagram-context';
@@ -54,7 +55,7 @@ export function MetaFan({ clusters, leader, use }: MetaFanProps) {
           return (
             <Fragment key={name}>
               {own.map((stand) => (
-                <FanZone key={stand.zone.tag} stand={stand} placed={name !== null} use={use} />
+                <FanZone key={stand.zone.tag} stand={stand} leader={leader} placed={name !== null} use={use} />
               ))}
               {clusters.length > 1 && name !== null && (
                 <Bracket row={3} from={own[0]?.from ?? 1} to={own.at(-1)?.to ?? 1}>
@@ -69,35 +70,30 @@ export function MetaFan({ clusters, leader, use }: MetaFanProps) {
   );
 }
 
-/** A zone that holds only the leader still gets a column. */
-function columnPeers({ peers }: MetaZone): readonly (MetaPeer | null)[] {
-  return peers.length === 0 ? [null] : peers;
+/** `null` is the leader's place in its zone. */
+function columnPeers({ peers, hasLeader }: MetaZone): readonly (MetaPeer | null)[] {
+  return hasLeader ? [null, ...peers] : peers;
 }
 
 interface FanZoneProps {
   readonly stand: ZoneSlot;
+  readonly leader: MetaPeer | null;
   readonly placed: boolean;
   readonly use: MetaDiagramContext;
 }
 
-function FanZone({ stand: { zone, from, to }, placed, use }: FanZoneProps) {
-  const { t } = useTranslation();
-  const { tag, peers, servers, hasLeader } = zone;
+function FanZone({ stand: { zone, from, to }, leader, placed, use }: FanZoneProps) {
+  const { tag, servers } = zone;
   return (
     <>
-      {peers.map((peer, index) => (
-        <div key={peerKey(peer)} className="row-start-1 grid" style={{ gridColumnStart: from + index }}>
-          <FanPeer peer={peer} use={use} />
+      {columnPeers(zone).map((peer, index) => (
+        <div key={peer ? peerKey(peer) : ''} className="row-start-1 grid" style={{ gridColumnStart: from + index }}>
+          {peer ? <FanPeer peer={peer} use={use} /> : leader && <LeaderPlace leader={leader} />}
         </div>
       ))}
-      {peers.length === 0 && (
-        <span className="type-small row-start-1 px-1 pt-3 text-center text-text-3" style={{ gridColumnStart: from }}>
-          {t('meta:leaderOnly')}
-        </span>
-      )}
       {(tag !== '' || !placed) && (
         <Bracket row={2} from={from} to={to}>
-          <ZoneLabel name={placed ? tag : null} kind="zone" servers={servers} hasLeader={hasLeader} use={use} />
+          <ZoneLabel name={placed ? tag : null} kind="zone" servers={servers} use={use} />
         </Bracket>
       )}
     </>
@@ -132,20 +128,17 @@ function Spokes({ columns }: { readonly columns: readonly (MetaPeer | null)[] })
       preserveAspectRatio="none"
       className="-mt-1 block h-10 w-full"
     >
-      {columns.map(
-        (peer, index) =>
-          peer !== null && (
-            <line
-              key={peerKey(peer)}
-              x1={middle}
-              y1={0}
-              x2={index + 0.5}
-              y2={1}
-              vectorEffect="non-scaling-stroke"
-              className={lineOf(peer)}
-            />
-          ),
-      )}
+      {columns.map((peer, index) => (
+        <line
+          key={peer ? peerKey(peer) : ''}
+          x1={middle}
+          y1={0}
+          x2={index + 0.5}
+          y2={1}
+          vectorEffect="non-scaling-stroke"
+          className={peer ? lineOf(peer) : 'stroke-text-2 stroke-3'}
+        />
+      ))}
     </svg>
   );
 }
@@ -155,6 +148,19 @@ function lineOf(peer: MetaPeer): string {
   if (peer.ghost) return 'stroke-transparent';
   if (peer.presence.kind !== 'answering') return 'stroke-unknown [stroke-dasharray:3_4]';
   return peer.log.kind === 'behind' ? 'stroke-busy stroke-[1.5]' : 'stroke-line-strong';
+}
+
+/** The leader is drawn at the top. This shows where it stands, at the end of a heavy line. */
+function LeaderPlace({ leader }: { readonly leader: MetaPeer }) {
+  const { t } = useTranslation();
+  return (
+    <span data-testid="leader-place" className="flex min-w-0 flex-col items-center gap-1 px-0.5 pb-1 text-center">
+      <span className="flex size-10 items-center justify-center rounded-full border-2 border-text-2">
+        <Crown />
+      </span>
+      <Name text={leader.server ?? t('meta:nameless', { peer: leader.peer ?? '?' })} className="type-strong" />
+    </span>
+  );
 }
 
 function FanPeer({ peer, use }: { readonly peer: MetaPeer; readonly use: MetaDiagramContext }) {

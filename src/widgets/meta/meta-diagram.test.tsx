@@ -32,7 +32,7 @@ const chosen = () =>
     .map((node) => node.dataset['server']);
 
 /** Renders the first group's diagram as the meta group page does, with the selection held by the parent. */
-function Page({ model, picks, compact }: { model: ClusterModel; picks: boolean; compact: boolean }) {
+function Page({ model }: { model: ClusterModel }) {
   const [servers, choose] = useState<readonly ServerName[]>([]);
   const metas = [...model.metas.values()];
   const [meta] = metas;
@@ -42,15 +42,14 @@ function Page({ model, picks, compact }: { model: ClusterModel; picks: boolean; 
       meta={meta}
       metas={metas}
       servers={[...model.servers.values()]}
-      pick={picks ? { chosen: new Set(servers), onChoose: choose } : null}
+      pick={{ chosen: new Set(servers), onChoose: choose }}
       hrefOf={(server) => `#/servers/${server}`}
-      compact={compact}
     />
   );
 }
 
-function show(model: ClusterModel, { picks = true, compact = false } = {}) {
-  render(<Page model={model} picks={picks} compact={compact} />);
+function show(model: ClusterModel) {
+  render(<Page model={model} />);
 }
 
 const drawn = (cluster: TestCluster) => modelOf(cluster.poll(0), 100);
@@ -95,21 +94,10 @@ describe('the meta group diagram', () => {
     expect(peer(/^nats-server-39/).textContent).toContain('nats-server-39');
   });
 
-  it('shows a large group as compact marks on the overview, each a labelled link', () => {
-    show(drawn(numerous(40)), { picks: false, compact: true });
-    const link = screen.getByRole('link', { name: /^nats-server-39: follower/ });
-    expect(link.textContent).toBe('');
-    expect(link.getAttribute('href')).toBe('#/servers/nats-server-39');
-  });
-
-  it('shows a zone that contains only the leader only where zones are selectable', () => {
-    const cluster = aCluster().withServers('n1', 'n2', 'n3').withServer('w1', { cluster: 'WEST' }).withMetaLeader('w1');
-    show(drawn(cluster));
+  it.each([3, 40])('gives the leader a place in its zone, among %i other peers', (count) => {
+    show(drawn(numerous(count).withServer('w1', { cluster: 'WEST' }).withMetaLeader('w1')));
     expect(screen.getByRole('button', { name: /WEST/ })).toBeDefined();
-    cleanup();
-    show(drawn(cluster), { picks: false });
-    expect(screen.queryByText('leader only')).toBeNull();
-    expect(screen.getByRole('link', { name: /^w1: leader/ }).textContent).toContain('WEST');
+    expect(screen.getByTestId('leader-place').textContent).toBe('w1');
   });
 
   it('lists JetStream servers outside the meta group', () => {

@@ -19,10 +19,10 @@ interface PeerNodeProps {
   readonly children: ReactNode;
 }
 
-/** A peer in the diagram. Clicking toggles its selection or, if the diagram is not selectable, opens its server. */
+/** A peer in the diagram. Clicking toggles its selection. */
 export function PeerNode({ peer, use, className, children }: PeerNodeProps) {
   const { t } = useTranslation();
-  const { asOf, pick, hrefOf, roving } = use;
+  const { asOf, pick, roving } = use;
   const { server } = peer;
   const key = peerKey(peer);
   const texts = usePeerStatusText(peer);
@@ -30,7 +30,7 @@ export function PeerNode({ peer, use, className, children }: PeerNodeProps) {
     literal(server ?? t('meta:nameless', { peer: peer.peer ?? '?' })),
     formatList([t(`model:role.${peer.role}`), ...texts.all, ...(peer.ghost ? [t('meta:ghost')] : [])], 'comma'),
   );
-  const chosen = server !== null && pick?.chosen.has(server) === true;
+  const chosen = server !== null && pick.chosen.has(server);
   const common = {
     ...peerAttributes(peer, asOf),
     'data-testid': 'meta-peer',
@@ -46,13 +46,6 @@ export function PeerNode({ peer, use, className, children }: PeerNodeProps) {
     tabIndex: roving.active === null || roving.active === key ? 0 : -1,
     onFocus: () => roving.setActive(key),
   };
-  if (pick === null) {
-    return (
-      <a href={hrefOf(server)} {...stop}>
-        {children}
-      </a>
-    );
-  }
   const others = [...pick.chosen].filter((name) => name !== server);
   return (
     <button

@@ -3,6 +3,7 @@ import { peerKey, type MetaCluster, type MetaZone } from '../../domain/cluster/m
 import type { MetaPeer } from '../../domain/cluster/model/cluster-model';
 import { Mark } from '../../ui/mark';
 import { useTranslation } from '../../ui/translate';
+import { Crown } from '../crown';
 import { Name } from '../name';
 import { peerMark } from '../presence';
 import { usePeerStatusText } from '../use-peer-status-text';
@@ -12,6 +13,7 @@ import { ZoneLabel, ZoneResponding } from './zone-label';
 
 interface MetaZoneGridProps {
   readonly clusters: readonly MetaCluster[];
+  readonly leader: MetaPeer | null;
   /** The width of the whole diagram, in px. */
   readonly width: number;
   readonly use: MetaDiagramContext;
@@ -23,7 +25,7 @@ const column = 176;
 const rows = 20;
 
 /** Layout for many followers: listed by zone, with zones grouped by cluster. */
-export function MetaZoneGrid({ clusters, width, use }: MetaZoneGridProps) {
+export function MetaZoneGrid({ clusters, leader, width, use }: MetaZoneGridProps) {
   const available = Math.max(Math.floor(width / column), 1);
   const named = clusters.length > 1;
   const columns = Math.min(Math.max(...clusters.map(({ zones }) => widthOf(zones, available))), available);
@@ -38,7 +40,14 @@ export function MetaZoneGrid({ clusters, width, use }: MetaZoneGridProps) {
           )}
           <div className="grid items-start gap-2" style={grid(columns)}>
             {cluster.zones.map((zone) => (
-              <ZoneSection key={zone.tag} zone={zone} maxColumns={columns} placed={cluster.name !== null} use={use} />
+              <ZoneSection
+                key={zone.tag}
+                zone={zone}
+                leader={leader}
+                maxColumns={columns}
+                placed={cluster.name !== null}
+                use={use}
+              />
             ))}
           </div>
         </section>
@@ -64,13 +73,14 @@ const grid = (columns: number) => ({ gridTemplateColumns: `repeat(${String(colum
 
 interface ZoneSectionProps {
   readonly zone: MetaZone;
+  readonly leader: MetaPeer | null;
   /** The number of available columns. */
   readonly maxColumns: number;
   readonly placed: boolean;
   readonly use: MetaDiagramContext;
 }
 
-function ZoneSection({ zone, maxColumns, placed, use }: ZoneSectionProps) {
+function ZoneSection({ zone, leader, maxColumns, placed, use }: ZoneSectionProps) {
   const { t } = useTranslation();
   const { tag, peers, servers, hasLeader } = zone;
   const columns = columnsOf(zone, maxColumns);
@@ -78,17 +88,25 @@ function ZoneSection({ zone, maxColumns, placed, use }: ZoneSectionProps) {
     <div className="min-w-0 rounded-panel border border-line" style={{ gridColumn: `span ${String(columns)}` }}>
       {(tag !== '' || !placed) && (
         <div className="flex items-center justify-between gap-2 px-2 pt-1">
-          <ZoneLabel name={placed ? tag : null} kind="zone" servers={servers} hasLeader={hasLeader} use={use} />
+          <ZoneLabel name={placed ? tag : null} kind="zone" servers={servers} use={use} />
           <span className="type-small text-text-3">
             <ZoneResponding zone={zone} />
           </span>
         </div>
       )}
-      <div className="grid grid-flow-col gap-x-3 p-1" style={{ ...grid(columns), ...rowsOf(peers.length, columns) }}>
+      <div
+        className="grid grid-flow-col gap-x-3 p-1"
+        style={{ ...grid(columns), ...rowsOf(peers.length + Number(hasLeader), columns) }}
+      >
+        {hasLeader && leader && (
+          <span data-testid="leader-place" className="flex min-h-6 items-center gap-1.5 px-1">
+            <Crown />
+            <Name text={leader.server ?? t('meta:nameless', { peer: leader.peer ?? '?' })} className="type-strong" />
+          </span>
+        )}
         {peers.map((peer) => (
           <ZonePeer key={peerKey(peer)} peer={peer} use={use} />
         ))}
-        {peers.length === 0 && <span className="type-small px-1 text-text-3">{t('meta:leaderOnly')}</span>}
       </div>
     </div>
   );

@@ -4,7 +4,6 @@ import { respondingIn, type MetaZone } from '../../domain/cluster/meta/arrange';
 import { formatCount } from '../../text/format';
 import { literal } from '../../text/literal';
 import { useTranslation } from '../../ui/translate';
-import { Crown } from '../crown';
 import { Name } from '../name';
 import type { MetaDiagramContext } from './diagram-context';
 
@@ -13,22 +12,16 @@ interface ZoneLabelProps {
   readonly name: string | null;
   readonly kind: 'zone' | 'cluster';
   readonly servers: readonly ServerName[];
-  readonly hasLeader?: boolean;
   readonly use: MetaDiagramContext;
 }
 
 /** The name of a zone or cluster. Clicking selects or deselects all of its servers. */
-export function ZoneLabel({ name, kind, servers, hasLeader = false, use: { pick } }: ZoneLabelProps) {
+export function ZoneLabel({ name, kind, servers, use: { pick } }: ZoneLabelProps) {
   const { t } = useTranslation();
   const text = name === null ? t('meta:unplaced') : name === '' ? t('meta:untagged') : literal(name);
-  const content = (
-    <>
-      <Name text={text} />
-      {hasLeader && <Crown />}
-    </>
-  );
+  const content = <Name text={text} />;
   const look = 'type-mono inline-flex max-w-full items-center gap-1.5 wrap-anywhere';
-  if (pick === null || name === null || name === '' || servers.length === 0)
+  if (name === null || name === '' || servers.length === 0)
     return <span className={clsx(look, 'text-text-3')}>{content}</span>;
   const whole = servers.every((server) => pick.chosen.has(server));
   const others = [...pick.chosen].filter((server) => !servers.includes(server));

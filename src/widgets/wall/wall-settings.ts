@@ -3,6 +3,7 @@ import { isTimeZone, languages, type Language } from '../../text/locale';
 
 export const wallPages = [
   'verdict',
+  'cluster',
   'servers',
   'placement',
   'lag',

@@ -3,6 +3,7 @@ import type { ClusterName, ServerName } from '../../base/ids';
 import type { MetaGroup, MetaPeer, ServerModel } from '../model/cluster-model';
 import { isInService } from '../model/presence';
 import { isZoneTag } from '../model/zones';
+import { byName, grouped } from './grouping';
 
 /** A meta group's peers by location, with the leader separate. */
 export interface MetaArrangement {
@@ -86,13 +87,13 @@ function nonPeersOf(
   metas: readonly MetaGroup[],
   servers: readonly ServerModel[],
 ): readonly NonPeerServer[] {
-  const grouped = new Set(metas.map(({ domain }) => domain));
+  const withGroup = new Set(metas.map(({ domain }) => domain));
   const isFirst = metas[0]?.domain === meta.domain;
   return servers
     .flatMap((server): readonly NonPeerServer[] => {
       if (server.jetstream !== true) return [];
       if (server.domain === meta.domain) return server.metaRole === 'notMember' ? [{ server, why: 'notMember' }] : [];
-      return isFirst && !grouped.has(server.domain) ? [{ server, why: 'alone' }] : [];
+      return isFirst && !withGroup.has(server.domain) ? [{ server, why: 'alone' }] : [];
     })
     .toSorted((a, b) => compareNames(a.server.name, b.server.name));
 }
@@ -103,24 +104,6 @@ export function respondingIn({ peers, hasLeader }: MetaZone): { readonly have: n
   const have = peers.filter(({ presence }) => isInService(presence)).length;
   const isKnown = peers.every(({ presence }) => presence.kind !== 'unknown');
   return { have: isKnown ? have + leader : null, of: peers.length + leader };
-}
-
-/** Sorted by key, with empty keys last. */
-function grouped<T, Key extends string | null>(
-  items: readonly T[],
-  keyOf: (item: T) => Key,
-): readonly (readonly [Key, readonly T[]])[] {
-  const groups = new Map<Key, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    groups.set(key, [...(groups.get(key) ?? []), item]);
-  }
-  return [...groups].toSorted(([a], [b]) => byName(a, b));
-}
-
-function byName(a: string | null, b: string | null): number {
-  const isNone = (name: string | null) => (name === null || name === '' ? 1 : 0);
-  return isNone(a) - isNone(b) || compareNames(a ?? '', b ?? '');
 }
 
 function namesOf(peers: readonly MetaPeer[]): readonly ServerName[] {

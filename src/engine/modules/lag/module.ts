@@ -4,6 +4,7 @@ import { lagBoard, messageLagOf } from '../../../domain/cluster/lag/board';
 import { LagHistory } from '../../../domain/cluster/lag/history';
 import type { LagBoard, LagRow, LagSeries } from '../../../domain/cluster/lag/lag-model';
 import { readSeries, seriesVersion } from '../../../domain/cluster/lag/read';
+import { lagByServer, type ServerLag } from '../../../domain/cluster/lag/server-lag';
 import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
 import { atMostOne } from '../../session/engine-view';
 import type { EngineModule, TopicReaders, TopicSource } from '../../session/module';
@@ -28,6 +29,7 @@ export class LagModule implements EngineModule {
 export class LagView {
   readonly #read = new Map<string, { readonly version: string; readonly series: LagSeries }>();
   #board: { readonly model: ClusterModel; readonly board: LagBoard } | null = null;
+  #byServer: { readonly model: ClusterModel; readonly rows: ReadonlyMap<ServerName, ServerLag> } | null = null;
 
   /** `useOf`: the memory to report, if not that of the whole history. */
   constructor(
@@ -37,6 +39,7 @@ export class LagView {
 
   readonly topics: TopicReaders = {
     lag: (model) => atMostOne(this.board(model)),
+    serverLag: (model) => this.byServer(model),
     lagHistory: (model, { stream }) => this.series(model, stream),
   };
 
@@ -49,6 +52,16 @@ export class LagView {
     const board = keepIdentity(known, { ...fresh, rows });
     this.#board = { model, board };
     return board;
+  }
+
+  /** Computed on demand, once per model. */
+  byServer(model: ClusterModel): ReadonlyMap<ServerName, ServerLag> {
+    const known = this.#byServer;
+    if (known?.model === model) return known.rows;
+    const fresh = [...lagByServer(model, this.history)];
+    const rows = new Map(fresh.map(([server, row]) => [server, keepIdentity(known?.rows.get(server), row)]));
+    this.#byServer = { model, rows };
+    return rows;
   }
 
   /** The lag history of one stream's replicas, or of the worst replicas on the board. */

@@ -130,6 +130,22 @@ export default {
     more_one: 'Showing the replicas that are furthest behind. {{count}} more replica is not listed.',
     more_other: 'Showing the replicas that are furthest behind. {{count}} more replicas are not listed.',
   },
+  /** The lag of each server's replicas. */
+  servers: {
+    title: 'Lag by server',
+    replicas: 'Replicas',
+    behindNow: 'Behind',
+    worst: 'Worst lag now',
+    none: 'no lag',
+    unknown: 'lag unknown',
+    behind_one: 'worst lag: {{count}} message',
+    behind_other: 'worst lag: {{count}} messages',
+    atMost_one: 'lag of up to {{count}} message',
+    atMost_other: 'lag of up to {{count}} messages',
+    peak_one: '{{count}} message at {{time}}',
+    peak_other: '{{count}} messages at {{time}}',
+    noPeak: 'none recorded',
+  },
   history: {
     notKept: 'Lag is kept for the last 24 h only',
     title: 'Message lag over time',

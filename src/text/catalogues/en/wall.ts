@@ -15,6 +15,7 @@ export default {
   accepted: 'accepted',
   page: {
     verdict: 'Verdict',
+    cluster: 'Diagram of the cluster',
     servers: 'Servers and meta group',
     placement: 'Placement',
     lag: 'Replica lag',

@@ -103,6 +103,18 @@ export default {
       '滞后正在缩小时无需处理。否则，请检查 {{server}} 的 CPU、磁盘和路由。在它同步之前，不要让它成为领导者，也不要停止其他服务器。',
     more_other: '仅显示滞后最严重的副本，另有 {{count}} 个未列出。',
   },
+  servers: {
+    title: '各服务器的滞后',
+    replicas: '副本',
+    behindNow: '滞后的副本',
+    worst: '当前最大滞后',
+    none: '无滞后',
+    unknown: '滞后未知',
+    behind_other: '最大滞后：{{count}} 条消息',
+    atMost_other: '最多滞后 {{count}} 条消息',
+    peak_other: '{{count}} 条消息（{{time}}）',
+    noPeak: '未记录到',
+  },
   history: {
     notKept: '滞后数据仅保留最近 24 小时',
     title: '消息滞后趋势',

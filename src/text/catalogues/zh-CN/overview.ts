@@ -17,6 +17,28 @@ export default {
     peak: '峰值 {{rate}}/s',
     of: '{{unit}}，共 {{limit}}',
   },
+  picture: {
+    view: '服务器的显示方式',
+    views: { picture: '图示', table: '表格' },
+    apart: '没有元数据组的服务器',
+    actionsOn: '对 {{server}} 的操作',
+    actionsOnMeta: '对元数据组的操作',
+    role: {
+      leader: '元数据组领导者',
+      follower: '元数据组追随者',
+      behind_other: '元数据组追随者，滞后 {{count}} 个条目',
+      notMember: '不在元数据组中',
+      domain: '域 {{domain}}',
+      noJetStream: '未启用 JetStream',
+    },
+    leaders_other: '{{count}} 个领导者',
+    replicas_other: '{{count}} 个副本',
+    heldBefore_other: '此前有 {{count}} 个副本',
+    heldAtLeast_other: '至少 {{count}} 个副本',
+    heldUnknown: '副本数未知',
+    scale_other: '每个标记最多代表 {{count}} 个流副本：',
+    square: { leader: '领导者', follower: '已同步的追随者', behind: '滞后', unknown: '未知' },
+  },
   details: '详情',
   sentence: {
     lost: {

@@ -13,6 +13,7 @@ export default {
   accepted: '已接受',
   page: {
     verdict: '总体状态',
+    cluster: '集群图示',
     servers: '服务器与元数据组',
     placement: '副本分布',
     lag: '副本滞后',

@@ -1,0 +1,51 @@
+import type { ServerName } from '../../base/ids';
+import { localMs, type LocalMs } from '../../base/time';
+import type { ClusterModel } from '../model/cluster-model';
+import { messageLagOf } from './board';
+import type { LagHistory } from './history';
+
+/** The lag of the replicas that one server holds of replicated streams. */
+export interface ServerLag {
+  readonly server: ServerName;
+  readonly replicas: number;
+  /** Replicas that lag now, by an exact number or an upper bound. */
+  readonly behind: number;
+  /** Replicas whose lag is unknown. */
+  readonly unknown: number;
+  /** The largest lag of a replica now. `isBound`: its server has not reported, so it is behind by at most this much. */
+  readonly worst: { readonly messages: number; readonly isBound: boolean } | null;
+  /** The largest lag in the history. */
+  readonly peak: { readonly messages: number; readonly at: LocalMs } | null;
+}
+
+type Tally = { -readonly [Field in keyof ServerLag]: ServerLag[Field] };
+
+/** One row for each server that holds a replica of a replicated stream. */
+export function lagByServer(model: ClusterModel, history: LagHistory): ReadonlyMap<ServerName, ServerLag> {
+  const tallies = new Map<ServerName, Tally>();
+  for (const { key, replicas } of model.streams.values()) {
+    if (replicas.length < 2) continue;
+    for (const replica of replicas) {
+      const { server, store } = replica;
+      if (server === null) continue;
+      const tally = tallies.get(server) ?? { server, replicas: 0, behind: 0, unknown: 0, worst: null, peak: null };
+      tallies.set(server, tally);
+      tally.replicas += 1;
+      const peak = history.of(key, server)?.peak;
+      if (peak && peak.value > (tally.peak?.messages ?? 0)) tally.peak = { messages: peak.value, at: localMs(peak.at) };
+      const messages = messageLagOf(replica);
+      // A bound of 0 says only that nothing was written since the replica last reported.
+      if (messages === null || (messages === 0 && store.kind === 'atMost')) tally.unknown += 1;
+      else if (messages > 0) {
+        tally.behind += 1;
+        if (messages > (tally.worst?.messages ?? 0)) tally.worst = { messages, isBound: store.kind === 'atMost' };
+      }
+    }
+  }
+  return tallies;
+}
+
+/** The row once it is no longer updated. Its past stays true. */
+export function toStaleServerLag(lag: ServerLag): ServerLag {
+  return { ...lag, behind: 0, unknown: lag.replicas, worst: null };
+}

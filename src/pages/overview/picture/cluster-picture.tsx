@@ -1,0 +1,125 @@
+import { clsx } from 'clsx';
+import { useMemo } from 'react';
+import type { ServerLag } from '../../../domain/cluster/lag/server-lag';
+import { placeServers, type PlacedZone } from '../../../domain/cluster/meta/places';
+import type { MetaGroup, MetaPeer, ServerModel } from '../../../domain/cluster/model/cluster-model';
+import { isResponding } from '../../../domain/cluster/model/presence';
+import { useServerLag } from '../../../state/cluster/use-lag';
+import { useTranslation } from '../../../ui/translate';
+import { SquaresLegend } from '../../../widgets/cluster-picture/replica-squares';
+import { zoneNames } from '../../../widgets/cluster-picture/server-texts';
+import { replicasPerSquare } from '../../../widgets/cluster-picture/squares';
+import { Name } from '../../../widgets/name';
+import { MetaLine } from './meta-line';
+import { CompactServerCard, PeerCard, ServerCard, type CardStyle } from './server-card';
+
+interface ClusterPictureProps {
+  readonly servers: readonly ServerModel[];
+  readonly metas: readonly MetaGroup[];
+}
+
+/** With more servers, full cards would not fit on a laptop's screen. */
+const maxFullCards = 12;
+/** Three rows of a card. */
+const maxSquares = 40;
+/** The least width of a card, in rem. */
+const cardWidth = { full: 10, compact: 9.75 } as const;
+/** A zone of compact cards asks for another column after this many. */
+const maxCompactRows = 9;
+
+/** Every server in its zone, hanging from a line that stands for its meta group. */
+export function ClusterPicture({ servers, metas }: ClusterPictureProps) {
+  const { t } = useTranslation();
+  const groups = useMemo(() => placeServers(servers, metas), [servers, metas]);
+  const lags = new Map(useServerLag().rows.map((lag) => [lag.server, lag]));
+  const isCompact = servers.length > maxFullCards;
+  const style = { isCompact, perSquare: replicasPerSquare(servers, maxSquares), hasMetas: metas.length > 0 };
+  return (
+    <div data-testid="cluster-picture" className="flex flex-col gap-2 px-2 pt-1.5 pb-2">
+      {groups.map(({ meta, zones }) => (
+        <div key={meta === null ? 'apart' : `meta ${meta.domain}`} className="flex flex-col gap-1">
+          {meta !== null && <MetaLine meta={meta} />}
+          {meta === null && metas.length > 0 && <p className="px-1 text-text-2">{t('overview:picture.apart')}</p>}
+          <div className={clsx('flex flex-wrap gap-y-2', isCompact && 'gap-x-3')}>
+            {zones.map((zone) => (
+              <Zone
+                key={`${zone.cluster ?? ''} ${zone.tag}`}
+                zone={zone}
+                names={zoneNames(t, zone, zones)}
+                hasLine={meta !== null && !isCompact}
+                lags={lags}
+                style={style}
+              />
+            ))}
+          </div>
+        </div>
+      ))}
+      {!isCompact && (
+        <div className="type-small px-1 text-text-3">
+          <SquaresLegend perSquare={style.perSquare} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+interface ZoneProps {
+  readonly zone: PlacedZone;
+  readonly names: readonly string[];
+  readonly hasLine: boolean;
+  readonly lags: ReadonlyMap<string, ServerLag>;
+  readonly style: CardStyle;
+}
+
+function Zone({ zone: { servers }, names, hasLine, lags, style }: ZoneProps) {
+  const width = style.isCompact ? cardWidth.compact : cardWidth.full;
+  const columns = style.isCompact ? Math.ceil(servers.length / maxCompactRows) : servers.length;
+  const Card = style.isCompact ? CompactServerCard : ServerCard;
+  return (
+    <div
+      data-testid="zone"
+      className="flex min-w-0 flex-col"
+      style={{ flex: `${String(columns)} 1 ${String(columns * (width + 0.5))}rem` }}
+    >
+      <ul
+        className={clsx('grid flex-1 gap-y-1', style.isCompact && 'content-start')}
+        style={{ gridTemplateColumns: `repeat(auto-fit, minmax(min(${String(width + 0.5)}rem, 100%), 1fr))` }}
+      >
+        {servers.map((placed) => (
+          <li key={placed.key} className="flex min-w-0 flex-col">
+            {hasLine && <Stem peer={placed.peer} />}
+            <div className="mx-auto flex w-full max-w-112 flex-1 px-1">
+              {placed.server === null ? (
+                <PeerCard peer={placed.peer} />
+              ) : (
+                <Card placed={placed} lag={lags.get(placed.key)} style={style} />
+              )}
+            </div>
+          </li>
+        ))}
+      </ul>
+      {names.length > 0 && (
+        <p className="type-mono mx-1 mt-1 flex flex-wrap justify-center gap-x-3 rounded-b-panel border-x border-b border-line px-1 pb-0.5 text-text-3">
+          {names.map((name) => (
+            <Name key={name} text={name} />
+          ))}
+        </p>
+      )}
+    </div>
+  );
+}
+
+/** A piece of the meta group's line, and the server's connection to it. A server that is no peer has none. */
+function Stem({ peer }: { readonly peer: MetaPeer | null }) {
+  return (
+    <span aria-hidden className="flex h-3.5 justify-center border-t-2 border-line-strong">
+      {peer !== null && <span className={clsx('h-full', stemOf(peer))} />}
+    </span>
+  );
+}
+
+function stemOf({ presence, role, log }: MetaPeer): string {
+  if (!isResponding(presence)) return 'border-l-2 border-dotted border-unknown';
+  if (role === 'leader') return 'border-l-4 border-text-2';
+  return log.kind === 'behind' ? 'border-l-2 border-busy' : 'border-l-2 border-line-strong';
+}
