@@ -100,9 +100,12 @@ ${clusters.map((name) => `    { name: ${quote(name)}, urls: ${quote(urls(others,
 }
 `;
 
+/** nats-server 2.11 names its own listener despite `no_advertise`. A closed port keeps a leaf node from bypassing its relays. */
+const hiddenListener = '  no_advertise: true\n  advertise: "127.0.0.1:1"\n';
+
 /** @param {ServerConfig} config */
 const leafListener = ({ server, leafRelayPorts }) =>
-  `leafnodes {\n  listen: "127.0.0.1:${server.ports.leaf}"\n${leafRelayPorts ? '  no_advertise: true\n' : ''}}\n`;
+  `leafnodes {\n  listen: "127.0.0.1:${server.ports.leaf}"\n${leafRelayPorts ? hiddenListener : ''}}\n`;
 
 /**
  * The leaf node connects to any server of the first cluster. It shares the system account, which makes it visible, and

@@ -62,6 +62,7 @@ test.for(['2.15', '2.11'] as const)(
     cluster.uplinks!.hold(serverAt.edge2);
     await cluster.freeze(serverAt.west);
     await letRun(outageMs);
+    expect(await cluster.monitor(serverAt.edge1, '/leafz'), 'the cut').toMatchObject({ leafnodes: 0 });
     await cluster.thaw(serverAt.west);
     for (const edge of [serverAt.edge1, serverAt.edge2]) cluster.uplinks!.join(edge);
     const isInContact = () =>
