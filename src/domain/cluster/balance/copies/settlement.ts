@@ -50,8 +50,11 @@ export function settle(ledgers: readonly LinkLedger[], { shortfall, open, isExac
   const suspects = all.filter(({ count, isSeen }) => count > 0 && isSeen);
   const total = sum(suspects);
   const explained = Math.min(shortfall, total);
+  const hiding = ledgers.filter((ledger) => !ledger.isReported && hasRemovedAny(ledger));
   for (const { ledger, count, added, wasCut, isReported, isSeen } of all) {
-    const least = isSeen ? excess(explained, total - count) : 0;
+    // An inferred position can hide a small loss for a while, so a link that was never cut may be innocent of this one.
+    const mayBeOfOther = !wasCut && ledger.carried === 0 && hiding.some((other) => other !== ledger);
+    const least = isSeen && !mayBeOfOther ? excess(explained, total - count) : 0;
     const upper = isReported ? Math.min(count, isExact ? shortfall : Infinity) : added;
     // An inferred position may be too high, which only an exact shortfall would show. It also hides a small one while busy.
     const isBounded = isReported || isExact || !hasRemovedAny(ledger);
