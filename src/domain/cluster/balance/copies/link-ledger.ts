@@ -132,9 +132,12 @@ export class LinkLedger {
 
   /** Messages that its contact suggests it has passed, that the upstream still has, and that the stream cannot have stored. */
   get unstored(): number {
-    const { after } = this.latest;
+    const { after, stream } = this.latest;
     if (after === undefined || this.isReported) return 0;
-    return excess(excess(this.position.least, Math.max(this.#storedUpTo, goneUpTo(after))), after.state.deleted);
+    // What a stream with subjects has stored may be its publishers' messages. A work queue shows what it has not delivered.
+    const isUndelivered = stream.config.subjects.length > 0 && after.config.retention === 'workqueue';
+    const storedUpTo = isUndelivered ? 0 : this.#storedUpTo;
+    return excess(excess(this.position.least, Math.max(storedUpTo, goneUpTo(after))), after.state.deleted);
   }
 
   /** Of the sequences that an inferred position has passed, those that the upstream still has. */

@@ -118,3 +118,15 @@ describe.each(['source', 'older source'] as const)('a %s that resumes after an o
     expect(lab.repeat(50).run(120).findings).toEqual([]);
   });
 });
+
+it('a source of a work queue that stalls has skipped nothing, although its stream has publishers of its own', () => {
+  const lab = new CopyLab({
+    kind: 'older source',
+    upstream: { retention: 'workqueue' },
+    stream: { subjects: ['own'] },
+  });
+  lab.run(20, { messages: 40, direct: 20 }).run(40, { messages: 80, direct: 40, connection: 'cut' });
+  lab.run(10, { messages: 20, direct: 10 }).run(120, { messages: 240, direct: 120, connection: 'stuck' });
+  expect(lab.truth.skipped).toBe(0);
+  expect(lab.balance).toMatchObject({ state: 'stalled', skipped: { least: 0 } });
+});
