@@ -10,42 +10,46 @@ import { startWorld, type World } from '../support/world';
 import { fullPicture } from './screen';
 
 const tries = 7;
-/** Streams, and the limit in percent of the CLI's time. */
-const sizes = [
-  [100, 100],
-  [1_000, 70],
-  [3_000, 70],
+/** `sizes`: numbers of streams, each with its limit in percent of the CLI's time. */
+const clusters = [
+  {
+    servers: 3,
+    everyR3: 10,
+    sizes: [
+      [100, 100],
+      [1_000, 70],
+      [3_000, 70],
+    ],
+  },
+  { servers: 5, everyR3: 3, sizes: [[1_000, 70]] },
 ] as const;
 
 let world: World;
 test.afterEach(() => world.dispose());
 
-test("sign-in to all streams, beside the CLI's two reports", async ({ browser }) => {
-  world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
-  const { path: cli } = await ensureNatsCli();
-  const fleet = new Fleet(await connectAs(world.cluster, 'app'));
-  let made = 0;
-  for (const [streams, median] of sizes) {
-    await fleet.addStreams(made, streams, (index) => (index % 10 === 0 ? 3 : 1));
-    made = streams;
-    const pairs = [];
-    for (let n = 0; n < tries; n += 1)
-      pairs.push({ ours: await signIn(browser, streams), theirs: await reports(cli, streams) });
-    report(
-      `sign-in to ${streams} real streams`,
-      'ms',
-      pairs.map(({ ours }) => ours),
-    );
-    report(
-      `the CLI's two reports, ${streams} streams`,
-      'ms',
-      pairs.map(({ theirs }) => theirs),
-    );
-    const ratios = pairs.map(({ ours, theirs }) => (100 * ours) / theirs);
-    report(`sign-in against the CLI, ${streams} streams`, '%', ratios, { median });
-  }
-  await fleet.connection.close();
-});
+for (const { servers, everyR3, sizes } of clusters) {
+  test(`sign-in to all streams on ${servers} servers, beside the CLI's two reports`, async ({ browser }) => {
+    world = await startWorld({ fill: false, names: Array.from({ length: servers }, (_, index) => `n${index + 1}`) });
+    const { path: cli } = await ensureNatsCli();
+    const fleet = new Fleet(await connectAs(world.cluster, 'app'));
+    let made = 0;
+    for (const [streams, median] of sizes) {
+      await fleet.addStreams(made, streams, (index) => (index % everyR3 === 0 ? 3 : 1));
+      made = streams;
+      const [ours, theirs] = [[], []] as [number[], number[]];
+      for (let n = 0; n < tries; n += 1) {
+        ours.push(await signIn(browser, streams));
+        theirs.push(await reports(cli, streams));
+      }
+      const size = `${streams} streams on ${servers} servers`;
+      report(`sign-in to ${size}`, 'ms', ours);
+      report(`the CLI's two reports, ${size}`, 'ms', theirs);
+      const ratios = ours.map((time, index) => (100 * time) / theirs[index]!);
+      report(`sign-in against the CLI, ${size}`, '%', ratios, { median });
+    }
+    await fleet.connection.close();
+  });
+}
 
 /** From the click, in a new browser that has loaded what it loads while a person types. */
 async function signIn(browser: Browser, streams: number): Promise<number> {
@@ -53,7 +57,7 @@ async function signIn(browser: Browser, streams: number): Promise<number> {
   const page = await context.newPage();
   await page.goto(world.demoUrl, { waitUntil: 'networkidle' });
   const [shown, clicked] = await Promise.all([
-    fullPicture(page, { servers: 3, streams }),
+    fullPicture(page, { servers: world.cluster.servers.length, streams }),
     page.getByRole('button', { name: /admin/i }).evaluate((button: HTMLElement) => {
       const now = Date.now();
       button.click();

@@ -16,6 +16,14 @@ const forCrowds = (label, name) => [
   limit(name(crowds[1] ?? '')),
 ];
 
+/** @param {string} cluster @param {number} streams @param {number} servers */
+function signingIn(cluster, streams, servers) {
+  const size = `${streams} streams on ${servers} servers`;
+  const ratio = `sign-in against the CLI, ${size}`;
+  const times = [figure(`sign-in to ${size}`), figure(`the CLI's two reports, ${size}`)];
+  return [cluster, streams.toLocaleString('en'), ...times, figure(ratio), limit(ratio)];
+}
+
 /** @type {import('./cells.mjs').Tables} */
 export const benchTables = {
   results: [
@@ -94,14 +102,9 @@ export const benchTables = {
     summary('A small one beside it', /: the same for a small cluster beside it$/),
   ],
   'signing in': [
-    ['Streams', 'Conclave', 'The CLI', 'Ratio', 'Limit'],
-    ...[100, 1000, 3000].map((streams) => [
-      streams.toLocaleString('en'),
-      figure(`sign-in to ${streams} real streams`),
-      figure(`the CLI's two reports, ${streams} streams`),
-      figure(`sign-in against the CLI, ${streams} streams`),
-      limit(`sign-in against the CLI, ${streams} streams`),
-    ]),
+    ['Cluster', 'Streams', 'Conclave', 'The CLI', 'Ratio', 'Limit'],
+    ...[100, 1000, 3000].map((streams) => signingIn('Three servers, every tenth stream R3', streams, 3)),
+    signingIn('Five servers, every third stream R3', 1000, 5),
   ],
   messages: [
     summaryHead,
