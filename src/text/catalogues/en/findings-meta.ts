@@ -79,7 +79,7 @@ export default {
     evidence: 'Meta leader {{leader}} does not list it as a peer.',
     risk: 'It has no vote and gets no new replicas. A removed server that is running may rejoin after about five minutes.',
     steps:
-      'On Activity, check whether it was removed.\nIf that was intended, stop it, and keep its supervisor from starting it again.\nIf it was removed by mistake, leave it running: it rejoins about five minutes after the removal. If it does not, as on 2.10, stop it and start it with a new name and an empty store directory.\nIf it was never removed, check its log and its routes.',
+      'On Activity, check whether it was removed.\nIf that was intended, stop it, and keep its supervisor from starting it again.\nIf it was removed by mistake, leave it running: it rejoins about five minutes after the removal. If it does not, as before 2.10.28 and on 2.11.0 and 2.11.1, stop it and start it with a new name and an empty store directory.\nIf it was never removed, check its log and its routes.',
     avoid: 'Do not remove other servers meanwhile.',
   },
   metaSizeWrong: {

@@ -5,7 +5,7 @@ export default {
     'No one is notified of incidents while no page is open. For that, start the service with --webhook-file (docs/operate/webhook.md).',
   unknown: 'The state of the webhook is unknown.',
   level: {
-    critical: 'Critical incidents are sent to a webhook',
+    critical: 'Critical incidents and lost servers are sent to a webhook',
     P2: 'P1 and P2 incidents are sent to a webhook',
   },
   failing: 'The webhook is failing, so no one is notified of incidents',

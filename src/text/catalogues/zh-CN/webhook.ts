@@ -4,7 +4,7 @@ export default {
     '没有页面打开时，发生故障不会通知任何人。如需通知，请使用 --webhook-file 启动服务（docs/operate/webhook.md）。',
   unknown: 'Webhook 的状态未知。',
   level: {
-    critical: '严重故障会发送到 webhook',
+    critical: '严重故障和服务器失联会发送到 webhook',
     P2: 'P1 和 P2 故障会发送到 webhook',
   },
   failing: 'Webhook 发送失败，发生故障时不会通知任何人',
