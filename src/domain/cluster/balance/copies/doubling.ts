@@ -27,10 +27,13 @@ export class Doubling {
   enter({ account }: StreamModel, stream: StreamReading, ledgers: readonly LinkLedger[]): void {
     const mark = this.#mark;
     const { at } = stream.stamp;
-    if (stream.config.subjects.length === 0 || (mark !== null && at - mark.stream.stamp.at < period)) return;
+    // A link that is new begins a period at once.
+    const isWithinPeriod = mark !== null && at - mark.stream.stamp.at < period;
+    if (stream.config.subjects.length === 0 || (isWithinPeriod && ledgers.every((one) => mark.positions.has(one))))
+      return;
     const positions = new Map(ledgers.map((one) => [one, one.position.least - one.skipped.least]));
     this.#mark = { stream, positions };
-    if (mark === null) return;
+    if (mark === null || isWithinPeriod) return;
     const passedBy = (one: LinkLedger) => excess(positions.get(one) ?? 0, mark.positions.get(one) ?? Infinity);
     const copied = ledgers.reduce((sum, one) => sum + (one.takesAll ? passedBy(one) : 0), 0);
     const surplus = excess(acceptedBetween(mark.stream, stream), copied);

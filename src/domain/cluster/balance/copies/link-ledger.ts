@@ -45,6 +45,8 @@ export class LinkLedger {
   settled: number;
   /** Of what the upstream no longer had at the last settlement, this many may yet turn out to be skipped. */
   carried = 0;
+  /** Of those, the ones that have been reported as possibly skipped. */
+  doubted = 0;
   /** It has been out of contact since the last settlement. */
   wasCut = false;
   /** Meanwhile its upstream was a work queue or interest stream without a listed consumer, so it waited for no ack. */
@@ -132,12 +134,9 @@ export class LinkLedger {
 
   /** Messages that its contact suggests it has passed, that the upstream still has, and that the stream cannot have stored. */
   get unstored(): number {
-    const { after, stream } = this.latest;
+    const { after } = this.latest;
     if (after === undefined || this.isReported) return 0;
-    // What a stream with subjects has stored may be its publishers' messages. A work queue shows what it has not delivered.
-    const isUndelivered = stream.config.subjects.length > 0 && after.config.retention === 'workqueue';
-    const storedUpTo = isUndelivered ? 0 : this.#storedUpTo;
-    return excess(excess(this.position.least, Math.max(storedUpTo, goneUpTo(after))), after.state.deleted);
+    return excess(excess(this.position.least, Math.max(this.#storedUpTo, goneUpTo(after))), after.state.deleted);
   }
 
   /** Of the sequences that an inferred position has passed, those that the upstream still has. */
@@ -176,6 +175,7 @@ export class LinkLedger {
     const { after, earlier } = this.latest;
     this.#carriedSetting = this.gone.setting;
     this.carried = carried;
+    this.doubted = Math.min(this.doubted, carried);
     this.skipped = plus(this.skipped, skipped);
     if (this.unsettled > 0 || !this.wasCut) this.#settledAt = after ?? this.#settledAt;
     this.settled = Math.max(this.settled, this.position.least - Math.min(open, this.held));

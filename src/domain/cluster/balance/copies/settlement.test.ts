@@ -7,7 +7,8 @@ import { settle } from './settlement';
 function leastSkipped(first: object, second: object = first) {
   const least: number[] = [];
   const link = (own: object) => ({
-    ...{ gone: { count: 2, setting: null }, carried: 0, wasCut: false, isReported: false, latest: { after: {} } },
+    ...{ gone: { count: 2, setting: null }, carried: 0, wasCut: false, isReported: false, doubted: 0 },
+    latest: { after: {}, stream: { config: { subjects: [] } } },
     upstream: { latest: { state: { messages: 0, lastSeq: 100 } } },
     settle: (skipped: Bounds) => least.push(skipped.least),
     ...own,

@@ -33,13 +33,14 @@ export interface Settlement {
  */
 export function settle(ledgers: readonly LinkLedger[], { shortfall, open, isExact }: SettlementTerms): Settlement {
   const all = ledgers.map((ledger) => {
-    const { gone, wasCut, wasUnprotected, carried, isReported, latest } = ledger;
+    const { gone, wasCut, wasUnprotected, carried, doubted, isReported, latest } = ledger;
     return {
       ledger,
       ...gone,
       wasCut,
       wasUnprotected,
       added: gone.count - carried,
+      undoubted: gone.count - doubted,
       isReported,
       isSeen: latest.after !== undefined,
     };
@@ -58,18 +59,20 @@ export function settle(ledgers: readonly LinkLedger[], { shortfall, open, isExac
     const upper = isReported ? Math.min(count, isExact ? shortfall : Infinity) : added;
     // An inferred position may be too high, which only an exact shortfall would show. It also hides a small one while busy.
     const isBounded = isReported || isExact || !hasRemovedAny(ledger);
-    const carried = Math.min(count - least, isReported ? open : Math.max(open, wasCut ? count : count - added));
+    // Publishers of its own hide an old loss for good, so a later shortfall of their stream has a new cause.
+    const old = ledger.latest.stream.config.subjects.length > 0 ? 0 : count - added;
+    const carried = Math.min(count - least, isReported ? open : Math.max(open, wasCut ? count : old));
     ledger.settle(between(least, isBounded ? upper : Infinity), carried, open);
   }
 
   const cut = suspects.filter(({ wasCut }) => wasCut);
-  const overtaken = isExact
-    ? []
-    : cut.filter(({ setting, wasUnprotected, added }) => (setting !== null || wasUnprotected) && added > 0);
-  return {
-    proven: skipOf(explained, sum(cut) >= explained ? cut : suspects),
-    possible: explained > 0 ? null : skipOf(sum(overtaken), overtaken),
-  };
+  const overtaken =
+    isExact || explained > 0
+      ? []
+      : cut.filter(({ setting, wasUnprotected, added }) => (setting !== null || wasUnprotected) && added > 0);
+  for (const { ledger } of overtaken) ledger.doubted = ledger.carried;
+  const possible = overtaken.reduce((subtotal, { undoubted }) => subtotal + undoubted, 0);
+  return { proven: skipOf(explained, sum(cut) >= explained ? cut : suspects), possible: skipOf(possible, overtaken) };
 }
 
 function hasRemovedAny({ upstream: { latest } }: LinkLedger): boolean {

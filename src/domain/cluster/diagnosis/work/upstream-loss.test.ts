@@ -119,7 +119,7 @@ describe.each(['source', 'older source'] as const)('a %s that resumes after an o
   });
 });
 
-it('a source of a work queue that stalls has skipped nothing, although its stream has publishers of its own', () => {
+it('a source that stalls after an outage has skipped nothing, although its stream has publishers of its own', () => {
   const lab = new CopyLab({
     kind: 'older source',
     upstream: { retention: 'workqueue' },
@@ -129,4 +129,12 @@ it('a source of a work queue that stalls has skipped nothing, although its strea
   lab.run(10, { messages: 20, direct: 10 }).run(120, { messages: 240, direct: 120, connection: 'stuck' });
   expect(lab.truth.skipped).toBe(0);
   expect(lab.balance).toMatchObject({ state: 'stalled', skipped: { least: 0 } });
+});
+
+it('a link that is cut for long may have skipped no more than its upstream has removed', () => {
+  const lab = new CopyLab({ kind: 'older source', upstream: small, settings: { filter_subject: 'up.some' } });
+  lab.run(20, { messages: 50 }).run(120, { messages: 1000, connection: 'cut' }).run(60);
+  const { messages } = lab.watch.find('upstreamMayBeSkipped')!.values;
+  expect(messages).toBeGreaterThanOrEqual(lab.truth.skipped);
+  expect(messages).toBeLessThanOrEqual(1050);
 });
