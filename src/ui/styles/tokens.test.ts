@@ -7,6 +7,7 @@ type Theme = Readonly<Record<string, Colour>>;
 const file = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8');
 const themes: Readonly<Record<string, Theme>> = { dark: readTheme(':root'), light: readTheme("[data-theme='light']") };
 const tones = ['ok', 'busy', 'warn', 'crit', 'unknown'];
+const series = [1, 2, 3, 4, 5].map((number) => `series-${number}`);
 
 function readTheme(selector: string): Theme {
   const start = file.indexOf(`${selector} {`);
@@ -66,6 +67,17 @@ function seen(colour: Colour, m: readonly number[]): readonly number[] {
   return oklab(rgb);
 }
 
+/** In OKLab, between the two most similar colours of which one is in each list. */
+function leastDistance(theme: Theme, some: readonly string[], others: readonly string[], matrix: readonly number[]) {
+  const distance = (one: string, other: string) => {
+    const [from, to] = [seen(theme[one]!, matrix), seen(theme[other]!, matrix)];
+    return Math.hypot(...from.map((value, k) => value - to[k]!));
+  };
+  return Math.min(
+    ...some.flatMap((one) => others.filter((other) => other !== one).map((other) => distance(one, other))),
+  );
+}
+
 describe.each(Object.entries(themes))('the %s theme', (_name, theme) => {
   const grounds = ['canvas', 'panel', 'raised'];
 
@@ -94,11 +106,19 @@ describe.each(Object.entries(themes))('the %s theme', (_name, theme) => {
   });
 
   it.each(Object.entries(sight))('keeps all marks distinguishable with %s vision', (_sight, matrix) => {
-    const colours = tones.map((tone) => seen(theme[tone]!, matrix));
-    const distances = colours.flatMap((one, i) =>
-      colours.slice(i + 1).map((other) => Math.hypot(...one.map((value, k) => value - other[k]!))),
-    );
     // Shape does the rest. Below this distance two marks would look alike (the measured minimum is .078: tritan, dark).
-    expect(Math.min(...distances)).toBeGreaterThanOrEqual(0.07);
+    expect(leastDistance(theme, tones, tones, matrix)).toBeGreaterThanOrEqual(0.07);
+  });
+
+  it.each(Object.entries(sight))('keeps the series of a chart distinguishable with %s vision', (_sight, matrix) => {
+    // Series have no shapes, so they need more distance than marks.
+    expect(leastDistance(theme, series, series, matrix)).toBeGreaterThanOrEqual(0.12);
+    // A grey remainder follows at most three series.
+    expect(leastDistance(theme, series.slice(0, 3), ['text-3'], matrix)).toBeGreaterThanOrEqual(0.1);
+  });
+
+  it.each(series)('gives %s 3:1 contrast on a panel, and a colour that no state has', (token) => {
+    expect(contrast(theme[token]!, theme['panel']!)).toBeGreaterThanOrEqual(3);
+    expect(leastDistance(theme, [token], tones, sight.normal)).toBeGreaterThanOrEqual(0.1);
   });
 });

@@ -12,14 +12,18 @@ export interface TimeAxis {
   readonly step: number;
 }
 
-/** Blue is for quantities, in the order of their layers. Amber and red are for states. */
-export type Shade = 0 | 1 | 2 | 3 | 'warn' | 'crit' | 'muted';
+/** For the parts of a quantity, in the order of their layers. */
+export const seriesShades = ['series1', 'series2', 'series3', 'series4'] as const;
+
+/** A quantity that is drawn alone is blue. Amber and red are for states. */
+export type Shade = 'quantity' | (typeof seriesShades)[number] | 'warn' | 'crit' | 'muted';
 
 export const shadeClass: Readonly<Record<Shade, string>> = {
-  0: 'text-ramp-4',
-  1: 'text-ramp-3',
-  2: 'text-ramp-5',
-  3: 'text-text-3',
+  quantity: 'text-ramp-4',
+  series1: 'text-series-1',
+  series2: 'text-series-2',
+  series3: 'text-series-3',
+  series4: 'text-series-4',
   warn: 'text-warn',
   crit: 'text-crit',
   muted: 'text-text-3',

@@ -11,7 +11,7 @@ interface SparklineProps {
 }
 
 /** The shape of a history, from 0 to its highest value. Times without data are hatched, and a flat 0 recedes. */
-export function Sparkline({ values, shade = 0, className }: SparklineProps) {
+export function Sparkline({ values, shade = 'quantity', className }: SparklineProps) {
   const axis = { from: 0, to: Math.max(values.length, 1), first: 0, step: 1 };
   const peak = highest(values);
   return (

@@ -24,6 +24,6 @@ export function serverTrendColumns(
       },
       value: { stored_per_second: (server) => current(server)?.rate ?? null },
     },
-    sparkColumn(t, trendOf, { range, shadeOf: ({ presence }) => (isResponding(presence) ? 0 : 'muted') }),
+    sparkColumn(t, trendOf, { range, shadeOf: ({ presence }) => (isResponding(presence) ? 'quantity' : 'muted') }),
   ];
 }

@@ -11,7 +11,7 @@ import {
 } from '../../text/format';
 import { literal } from '../../text/literal';
 import { formatNumber } from '../../text/locale';
-import type { Lane, Layer, Shade } from '../../ui/time-chart/chart';
+import { seriesShades, type Lane, type Layer, type Shade } from '../../ui/time-chart/chart';
 import type { Translate } from '../../ui/translate';
 import { Name } from '../name';
 
@@ -37,11 +37,9 @@ const units = {
   percent: { base: 1000, format: formatPercent, formatScale: formatPercent },
 } as const satisfies Record<string, Unit>;
 
-const quantityShades: readonly Shade[] = [0, 1, 2];
-
 /** The charts of one subject, top to bottom. */
 export function lanesOf(t: Translate, kind: TrendKind, { lines, shares }: Trend): readonly Lane[] {
-  const layer = (metric: TrendMetric, label: string, shade: Shade = 0): Layer => ({
+  const layer = (metric: TrendMetric, label: string, shade: Shade = 'quantity'): Layer => ({
     id: metric,
     label,
     shade,
@@ -56,11 +54,11 @@ export function lanesOf(t: Translate, kind: TrendKind, { lines, shares }: Trend)
     ...unit,
   });
   const split = (whole: Lane): Lane => {
-    const layers = shares.map(({ name, ...line }, index) => ({
+    const layers = shares.map(({ name, ...line }, index): Layer => ({
       ...line,
       label: name === null ? t('trends:layer.others') : literal(name),
       name: name && <Name text={name} among={kind === 'cluster' ? 'account' : 'consumer'} />,
-      shade: quantityShades[name === null ? -1 : index] ?? 3,
+      shade: (name === null ? undefined : seriesShades[index]) ?? 'muted',
     }));
     return layers.length === 0 ? whole : { ...whole, layers };
   };

@@ -76,7 +76,7 @@ export function sparkColumn<Row>(
     value: null,
     cell: (row) => {
       const spark = trendOf(row)?.spark;
-      return spark !== undefined && <Spark spark={spark} shade={shadeOf?.(row) ?? 0} />;
+      return spark !== undefined && <Spark spark={spark} shade={shadeOf?.(row) ?? 'quantity'} />;
     },
   };
 }
