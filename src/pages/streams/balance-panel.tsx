@@ -1,5 +1,5 @@
 import { clsx } from 'clsx';
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { ConsumerName, StreamKey } from '../../domain/base/ids';
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
 import type { Bounds } from '../../domain/cluster/balance/bounds';
@@ -55,15 +55,23 @@ function Balance({ balance, isReported, losses }: BalanceProps) {
   const { t } = useTranslation();
   const isStale = useStaleness() !== null;
   const { tone, text } = balanceHeadline(t, balance, isReported, losses);
+  // Trouble unfolds the figures. They stay when it ends, because someone may be reading them.
+  const hasTrouble = tone === 'warn' || tone === 'crit';
+  const [hadTrouble, setHadTrouble] = useState(hasTrouble);
+  const [isOpen, setOpen] = useState(hasTrouble);
+  if (hasTrouble !== hadTrouble) {
+    setHadTrouble(hasTrouble);
+    if (hasTrouble) setOpen(true);
+  }
   const stream = balance.kind === 'stream' ? balance : null;
   const sum = (bounds: Bounds) => (stream?.isPartial === true ? { ...bounds, most: Infinity } : bounds);
   return (
-    <div data-testid="balance" className="flex flex-col gap-3">
-      <p className="flex items-baseline gap-2 font-medium">
-        <Mark tone={isStale ? 'unknown' : tone} />
+    <details data-testid="balance" open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary className="cursor-pointer font-medium">
+        <Mark tone={isStale ? 'unknown' : tone} className="mr-2" />
         {text}
-      </p>
-      <div className="grid items-start gap-x-8 gap-y-3 @2xl:grid-cols-2">
+      </summary>
+      <div className="my-3 grid items-start gap-x-8 gap-y-3 @2xl:grid-cols-2">
         <Column title={t('balance:since', { time: formatMoment(balance.since) })}>
           <Line name="accepted">{boundsText(t, balance.accepted)}</Line>
           {(['delivered', 'acknowledged'] as const).map((name) => (
@@ -91,7 +99,7 @@ function Balance({ balance, isReported, losses }: BalanceProps) {
           t('balance:ranges'),
         ])}
       </p>
-    </div>
+    </details>
   );
 }
 

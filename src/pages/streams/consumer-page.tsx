@@ -12,6 +12,7 @@ import { useAccountNames } from '../../state/account/use-account-names';
 import { useAccountQuery, type AccountQueryResult } from '../../state/account/use-account-query';
 import { useConsumer, useStream } from '../../state/cluster/use-streams';
 import { useTrendCharts } from '../../state/cluster/use-trend-charts';
+import { useConsumerList } from '../../state/cluster/use-trends';
 import { useFlows } from '../../state/flows';
 import { useClusterKey } from '../../state/use-page-search';
 import { literal } from '../../text/literal';
@@ -29,10 +30,12 @@ import { ActivityLink } from '../../widgets/activity/activity-link';
 import { Age } from '../../widgets/age';
 import { consumerAttributes } from '../../widgets/data-attributes';
 import { Name } from '../../widgets/name';
+import { ConsumerMark } from '../../widgets/trends/consumer-mark';
 import { TrendPanel } from '../../widgets/trends/trend-chart';
 import { BalancePanel } from './balance-panel';
 import { ConsumerConfigPanel } from './consumer-config-panel';
 import { ConsumerGroupsPanel } from './consumer-groups-panel';
+import { ConsumerPace } from './consumer-pace';
 import { ConsumerReplicasPanel } from './consumer-replicas-panel';
 import { ConsumerPaused, ConsumerPositions, ConsumerStats } from './consumer-state';
 import { DeletionNote } from './deletion-note';
@@ -137,12 +140,17 @@ function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
     { every: refreshIntervalMs, enabled: !isGone },
   );
   const isPaused = answer?.ok === true ? answer.value.facts.paused : consumer.paused;
+  const row = useConsumerList(consumer.stream).rows.find(({ key }) => key === consumer.key) ?? null;
   const tone = isGone ? 'unknown' : consumer.mark;
   return (
     <Page
       title={
         <span data-testid="consumer-title" {...consumerAttributes(consumer)} className="inline-flex items-center gap-2">
-          <Mark tone={tone} size={14} label={t(`model:mark.${tone}`)} />
+          {tone === 'ok' && row !== null ? (
+            <ConsumerMark row={row} size={14} />
+          ) : (
+            <Mark tone={tone} size={14} label={t(`model:mark.${tone}`)} />
+          )}
           <Name text={consumer.name} />
         </span>
       }
@@ -167,6 +175,7 @@ function Consumer({ consumer, isGone, isAnother, onContinue }: ConsumerProps) {
       ) : (
         <>
           {isAnother && <RecreatedNotice consumer={consumer} onContinue={onContinue} />}
+          <ConsumerPace consumer={consumer} row={row} />
           <Body consumer={consumer} isPaused={isPaused} answer={answer} />
         </>
       )}

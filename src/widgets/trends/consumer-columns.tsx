@@ -6,7 +6,6 @@ import { compareNames } from '../../lib/compare-names';
 import { formatCount, formatTallyParts, unknownText } from '../../text/format';
 import { Bar } from '../../ui/bar';
 import type { Column, RowData, RowTone } from '../../ui/data-table/column';
-import { Mark } from '../../ui/mark';
 import type { NameReaders } from '../../ui/names/name-scope';
 import type { Shade } from '../../ui/time-chart/chart';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -16,6 +15,7 @@ import { exportedTime } from '../exported';
 import { Name } from '../name';
 import { provenanceLabel } from '../provenance';
 import { Quantity } from '../quantity';
+import { ConsumerMark } from './consumer-mark';
 import { formatEstimate } from './forecast-text';
 import { rateColumn, sparkColumn } from './trend-columns';
 
@@ -51,7 +51,7 @@ function compareStreamsOf(a: ConsumerRow, b: ConsumerRow): number {
 const trendOf = ({ trend }: ConsumerRow) => trend;
 
 function shadeOf(row: ConsumerRow): Shade {
-  return isStuck(row) ? 'warn' : row.unprocessed === null ? 'muted' : 0;
+  return isStuck(row) ? 'warn' : row.unprocessed === null ? 'muted' : 'quantity';
 }
 
 /** The columns of `nats consumer report`, with where each consumer is heading. */
@@ -116,10 +116,10 @@ function nameColumn(t: Translate): ConsumerColumn {
     compare: (a, b) => compareNames(a.name, b.name),
     value: { consumer: (row) => row.name, state: (row) => row.state, as_of: (row) => exportedTime(row.asOf) },
     names: consumerNames,
-    cell: ({ mark, state, name }) => (
+    cell: (row) => (
       <span className="flex min-w-0 items-center gap-2">
-        <Mark tone={mark} label={t(`trends:consumers.state.${state}`)} />
-        <Name text={name} among="consumer" className="type-strong" />
+        <ConsumerMark row={row} />
+        <Name text={row.name} among="consumer" className="type-strong" />
       </span>
     ),
   };

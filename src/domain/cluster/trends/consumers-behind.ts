@@ -1,4 +1,5 @@
 import { compare } from '../../base/count';
+import type { HealthMark } from '../model/cluster-model';
 import type { ConsumerRow } from './consumer-row';
 
 /** The consumers that do not keep up, for a page that has no use for all the others. */
@@ -36,6 +37,11 @@ function standingOf(row: ConsumerRow): 'behind' | 'keepingUp' | 'unknown' {
   if (drain.kind === 'unknown') return compare(unprocessed ?? 0, minCertainBacklog) >= 0 ? 'behind' : 'unknown';
   if (drain.kind === 'unacknowledged') return 'keepingUp';
   return drain.kind === 'empty' || drain.kind === 'keepingUp' ? 'keepingUp' : 'behind';
+}
+
+/** Green would say that all is well, so a healthy consumer has it only while it is not behind. */
+export function markWithBacklog(row: ConsumerRow): HealthMark {
+  return row.mark === 'ok' && standingOf(row) === 'behind' ? 'busy' : row.mark;
 }
 
 /** Nothing is delivered, and that is a problem. */

@@ -109,6 +109,7 @@ export default {
     none: 'No consumers',
     noneBody: 'Open a stream to create one.',
     noneFiltered: 'No consumers match',
+    behind: 'behind',
     state: {
       unavailable: 'unavailable',
       electing: 'electing',

@@ -105,6 +105,7 @@ export default {
     none: '没有消费者',
     noneBody: '打开一个流即可创建。',
     noneFiltered: '没有匹配的消费者',
+    behind: '有积压',
     state: {
       unavailable: '不可用',
       electing: '选举中',

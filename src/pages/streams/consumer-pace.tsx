@@ -1,0 +1,28 @@
+import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
+import type { ConsumerRow } from '../../domain/cluster/trends/consumer-row';
+import { useStream } from '../../state/cluster/use-streams';
+import { useTrend } from '../../state/cluster/use-trends';
+import { useTranslation } from '../../ui/translate';
+import { describePace } from './pace-text';
+
+interface ConsumerPaceProps {
+  readonly consumer: ConsumerModel;
+  /** `null` while it loads. */
+  readonly row: ConsumerRow | null;
+}
+
+/** The answer to "is it keeping up?". It keeps its two lines while it loads, so that the page does not move. */
+export function ConsumerPace({ consumer, row }: ConsumerPaceProps) {
+  const { t } = useTranslation();
+  const stream = useStream(consumer.stream) ?? null;
+  const history = useTrend('consumer', consumer.key, 'hour');
+  const pace = row && describePace(t, { consumer, row, history, stream });
+  return (
+    <div data-testid="consumer-pace" data-state={row?.drain.kind}>
+      <p className="type-lead min-h-lh">
+        <span className="font-medium">{pace?.verdict}</span>
+      </p>
+      <p className="min-h-lh max-w-4xl text-text-2">{pace?.detail}</p>
+    </div>
+  );
+}
