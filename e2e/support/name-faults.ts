@@ -82,12 +82,16 @@ export function shownTexts(page: Page | Frame): Promise<readonly ShownText[]> {
   });
 }
 
-/** Names that CSS cuts off or that widen the page, and different texts that look the same in one list or drawing. */
+/** Long names may be shortened. One of this length has nothing to spare. */
+const maxWholeName = 4;
+
+/** Names that CSS cuts off, that are shortened needlessly or that widen the page, and different texts that look the same in one list or drawing. */
 export async function nameFaults(page: Page | Frame): Promise<readonly string[]> {
   const faults = new Set<string>();
   const meanings = new Map<string, string>();
   for (const { full, label, visible, isName, place } of await shownTexts(page)) {
     if (isName && visible !== label) faults.add(`"${label}" is cut to "${visible}"`);
+    if (isName && label !== full && full.length <= maxWholeName) faults.add(`"${full}" is shortened to "${label}"`);
     const other = meanings.get(`${place} ${visible}`) ?? full;
     if (other !== full && visible.trim() !== '') faults.add(`"${other}" and "${full}" both read "${visible}"`);
     meanings.set(`${place} ${visible}`, full);

@@ -5,9 +5,15 @@ import { useTranslation } from '../ui/translate';
 import { Crown } from './crown';
 import { Name } from './name';
 
-/** In px: what a line of replicas needs to show the last few characters of each server. */
+/** In px, as {@link ReplicaSummary} draws them: a replica's mark with its gaps, and the crown less the first gap. */
+const beside = { replica: 20, line: 8 };
+
+/** In px: what a line of replicas needs to show short names whole, and the last few characters of long ones. */
 export function replicasWidth(replicas: readonly { readonly server: string | null }[]): number {
-  return replicas.reduce((sum, { server }) => sum + 16 + Math.min(7.5 * (server?.length ?? 8), 42), 16);
+  return replicas.reduce(
+    (sum, { server }) => sum + beside.replica + Math.min(8.5 * (server?.length ?? 8), 42),
+    beside.line,
+  );
 }
 
 /** Shows all replicas on one line, each with its status mark. The leader comes first, with a crown. */

@@ -100,7 +100,7 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
         leader: ({ leader }) => leader,
         replicas: ({ cells }) => cells.map(({ server, state }) => `${server}:${state}`).join(' ') || null,
       },
-      namesWidth: ({ cells }) => replicasWidth(cells) + 6 * cells.length,
+      namesWidth: ({ cells }) => replicasWidth(cells) + 4 * cells.length,
       cell: ({ cells }) => <ReplicaStates cells={cells} />,
     },
     {
@@ -116,9 +116,13 @@ function tableColumns(t: Translate): readonly Column<PlacementRow>[] {
       ...number('behind', t('placement:sorts.behind'), furthestBehind, '9.5rem'),
       value: { messages_behind: furthestBehind },
     },
-    number('messages', t('placement:messages'), ({ stream }) => stream.state?.messages ?? null, '6.5rem'),
+    {
+      ...number('messages', t('placement:messages'), ({ stream }) => stream.state?.messages ?? null, '6.5rem'),
+      isOptional: true,
+    },
     {
       ...number('size', t('placement:measure.bytes'), ({ bytes }) => bytes, '6rem'),
+      isOptional: true,
       value: { bytes: ({ bytes }) => bytes },
       cell: ({ bytes }) => <Quantity reading={formatBytesParts(bytes)} />,
     },
