@@ -25,7 +25,7 @@ export async function connectTransport(
   if (!inboxPrefix.every(isToken)) return err({ code: 'unknown', url: null, detail: 'not a prefix of inboxes' });
   const nats = await loadClientLibrary();
   const dialWith = (credentials: Credentials) =>
-    natsDial({ nats, wire, credentials, clock, inboxPrefix: options.inboxPrefix });
+    natsDial({ nats, wire, credentials, clock, inboxPrefix: options.inboxPrefix, clientName: options.clientName });
   const reconnector = new Reconnector({
     urls: urls.value,
     fallbacks: wire.fallbacks,

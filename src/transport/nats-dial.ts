@@ -27,13 +27,14 @@ export interface DialContext {
   readonly clock: Clock;
   /** Prefix of the client library's reply inboxes. `null`: `_INBOX`. */
   readonly inboxPrefix: string | null;
+  readonly clientName?: string | undefined;
 }
 
 /**
  * Dials with nats.ws, configured with one URL and no reconnects, so it keeps no server list, ignores gossip and resends
  * nothing. The socket is opened here, because the library neither closes one that it abandoned nor reports why.
  */
-export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialContext): Dial {
+export function natsDial({ nats, wire, credentials, clock, inboxPrefix, clientName }: DialContext): Dial {
   return async (url, { timeoutMs, signal }) => {
     const prepared = wire.prepare(url, credentials);
     if (!prepared.ok) return prepared;
@@ -45,7 +46,7 @@ export function natsDial({ nats, wire, credentials, clock, inboxPrefix }: DialCo
     const socket = new DialledSocket(url);
     const options = {
       servers: [url],
-      name: conclaveClientName,
+      name: clientName ?? conclaveClientName,
       reconnect: false,
       ignoreClusterUpdates: true,
       noAsyncTraces: true,

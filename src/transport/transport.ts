@@ -191,6 +191,8 @@ export interface ConnectOptions {
   readonly credentials: Credentials;
   /** Prefix of reply subjects. `null`: `_INBOX`. */
   readonly inboxPrefix: string | null;
+  /** The name under which servers report the connection. Default: `conclave`. */
+  readonly clientName?: string;
   /**
    * Time limit for one dial, from opening the socket to completed authentication. Short, so that a frozen host causes
    * little delay. Default: 2000, and 6000 on a link that proves too slow for that.

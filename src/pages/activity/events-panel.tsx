@@ -63,6 +63,7 @@ export function EventsPanel() {
     <>
       {missing.length > 0 && (
         <CoverageNotice
+          list="events"
           accounts={missing.map(({ account }) => ({ name: nameOf(account), href: accessHref(account) }))}
         />
       )}

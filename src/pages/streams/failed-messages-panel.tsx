@@ -68,7 +68,7 @@ export function FailedMessagesPanel({ consumer }: { readonly consumer: ConsumerK
       )}
       <div className="px-3 py-2 text-text-2" data-testid="failed-coverage" data-state={coverage?.state ?? 'unknown'}>
         {coverage?.state === 'missing' ? (
-          <CoverageNotice accounts={[{ name: nameOf(account), href: accessHref(account) }]} />
+          <CoverageNotice list="failedMessages" accounts={[{ name: nameOf(account), href: accessHref(account) }]} />
         ) : (
           coverageText(t, coverage)
         )}

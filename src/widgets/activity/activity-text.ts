@@ -46,6 +46,7 @@ export function detailTexts(t: Translate, row: ActivityRow): readonly string[] {
     return since < at ? [t('activity:notRunning', { from: formatWhen(since, at), to: formatClock(at) })] : [];
   }
   if (row.kind === 'dropped') return [t(`activity:groups.${row.group}`)];
+  if (kind === 'anonymousCheck') return [t('activity:detail.anonymousCheck')];
   if (kind === 'streamAvailable')
     return row.since < row.at ? [t('activity:detail.after', { duration: formatDuration(row.at - row.since) })] : [];
   if (kind === 'streamMoved')

@@ -88,6 +88,8 @@ export type ClusterEventKind =
   | 'loginRefused'
   /** A connection that never tried to sign in, such as a health check. */
   | 'portProbed'
+  /** The servers refused the report's own connection without credentials, as they should. */
+  | 'anonymousCheck'
   | `${'stream' | 'consumer'}${'Created' | 'Changed' | 'Deleted'}`
   | 'streamPurged'
   | 'messageDeleted'
@@ -149,6 +151,7 @@ const groups: Readonly<Record<ActivityRow['kind'], ActivityGroup>> = {
   batchAbandoned: 'messages',
   loginRefused: 'logins',
   portProbed: 'logins',
+  anonymousCheck: 'own',
   streamElection: 'elections',
   consumerElection: 'elections',
   quorumLost: 'elections',
@@ -183,6 +186,7 @@ export function groupOf({ kind }: Pick<ActivityEvent, 'kind'>): ActivityGroup {
 
 const routineKinds: readonly ActivityRow['kind'][] = [
   'portProbed',
+  'anonymousCheck',
   'consumerElection',
   'ephemeralCreated',
   'ephemeralDeleted',

@@ -19,6 +19,9 @@ export interface ClientQuery {
 /** The name that Conclave gives each of its connections. */
 export const conclaveClientName = 'conclave';
 
+/** The name of the connection with which the report tries whether servers admit clients without credentials. */
+export const anonymousCheckClientName = 'conclave-anonymous-check';
+
 export const allOpenConnections: ClientQuery = { state: 'open', server: null, account: null, subject: null };
 
 /** A client's or leaf node's connection. "In" is what the server received from it. */

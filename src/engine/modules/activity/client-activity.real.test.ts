@@ -131,6 +131,15 @@ describeLines('2.10', '2.9')('who did what, on %s', (line) => {
     const sent = JSON.stringify(page.messages, (_, value: unknown) => (typeof value === 'bigint' ? 0 : value));
     expect(sent.includes(token)).toBe(false);
   });
+
+  it('lists the report’s connection without credentials as Conclave’s own test', async () => {
+    await page.watch('advisoryCoverage').until((rows) => rows.length > 0, 'the subscriptions');
+    const activity = page.watch('activity');
+    page.watch('readiness');
+    await activity.until((rows) => rows.some(({ kind }) => kind === 'anonymousCheck'), 'the test');
+    const refused = activity.rows().filter(({ kind }) => kind === 'loginRefused');
+    expect(refused.filter(({ client }) => client?.user === null && !client.isUserWithheld)).toEqual([]);
+  });
 });
 
 describeLines()('an account in operator mode that exports no advisories, on %s', (line) => {

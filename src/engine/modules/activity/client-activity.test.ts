@@ -3,6 +3,7 @@ import { floodLimit } from '../../../collect/intake/client-event-listener';
 import { floodPause, isRoutine, maxEntries } from '../../../domain/actions/audit/activity';
 import { maxFailedMessages } from '../../../domain/actions/audit/failed-message';
 import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
+import { anonymousCheckClientName } from '../../../domain/cluster/model/client-list';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { aCluster, at, clockSkew, type TestCluster } from '../../../testing/builders';
 import { fakeClock } from '../../../testing/fakes/fake-clock';
@@ -153,6 +154,18 @@ describe('a change by a client', () => {
     const json = { id: 'probe', server, client: { client_type: 'nats', host: '10.0.0.9' } };
     one.transport.emit({ subject: '$SYS.SERVER.N1.CLIENT.AUTH.ERR', json });
     expect(await one.rows()).toMatchObject([{ kind: 'portProbed', client: { address: '10.0.0.9' } }]);
+  });
+
+  it.each([
+    ['without credentials', {}, 'anonymousCheck', true],
+    ['with a user', { user: 'app' }, 'loginRefused', false],
+    ['with a token', { user: '[REDACTED]' }, 'loginRefused', false],
+  ])('is routine only if it is the report’s test: that name %s', async (_, credentials, kind, routine) => {
+    const one = listening();
+    const server = { name: 'n1', id: 'N1', ver: '2.15.3', seq: 1, time: '2026-01-01T00:00:00Z' };
+    const client = { client_type: 'nats', name: anonymousCheckClientName, ...credentials };
+    one.transport.emit({ subject: '$SYS.SERVER.N1.CLIENT.AUTH.ERR', json: { id: 'check', server, client } });
+    expect((await one.rows()).map((row) => [row.kind, isRoutine(row)])).toEqual([[kind, routine]]);
   });
 
   it('outlasts any number of ephemeral consumers and refused sign-ins', async () => {

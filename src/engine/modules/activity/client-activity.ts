@@ -5,6 +5,7 @@ import { keepIdentity } from '../../../domain/base/equality';
 import type { AccountId } from '../../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import type { RefusedSignIn } from '../../../domain/cluster/diagnosis/accounts/sources';
+import { anonymousCheckClientName } from '../../../domain/cluster/model/client-list';
 import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
 import { isReader } from '../../../domain/cluster/verification/readers';
 import type { AccountEvent, EventChannel, RefusedLogin } from '../../../domain/replies/client-event';
@@ -161,9 +162,11 @@ export class ClientActivity {
 
   #refused({ server, client, reason, waited, isProbe }: RefusedLogin, at: LocalMs): void {
     const { user, address } = client;
-    const count = this.refusedSignIns.push({ at, user, address, waited, ...(isProbe && { isProbe }) });
-    if (count > maxRefusedSignIns) this.refusedSignIns.shift();
-    const kind = isProbe ? 'portProbed' : 'loginRefused';
+    // Any client can take the name, so it excuses only an attempt without credentials.
+    const isOwnCheck = client.name === anonymousCheckClientName && user === null && !client.isUserWithheld;
+    if (!isOwnCheck) this.refusedSignIns.push({ at, user, address, waited, ...(isProbe && { isProbe }) });
+    if (this.refusedSignIns.length > maxRefusedSignIns) this.refusedSignIns.shift();
+    const kind = isOwnCheck ? 'anonymousCheck' : isProbe ? 'portProbed' : 'loginRefused';
     const entry = { kind, at, ...serverSubject(server), client, from: reason } as const;
     this.#deps.history.activity.log.add(entry, threadOf(kind, user, address, reason));
   }

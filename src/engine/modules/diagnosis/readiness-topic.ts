@@ -11,6 +11,7 @@ import {
   type ReadinessInput,
 } from '../../../domain/cluster/diagnosis/report/readiness';
 import type { RuleSources } from '../../../domain/cluster/diagnosis/rule-input';
+import { anonymousCheckClientName } from '../../../domain/cluster/model/client-list';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { levelOf } from '../../../domain/session/access/levels';
 import { atMostOne, type TopicRows } from '../../session/engine-view';
@@ -37,7 +38,12 @@ export function anonymousAttempts(
 ): (sources: RuleSources, isReady: boolean) => AnonymousAttempt | null {
   const { engine, request, clock, identity, onError } = context;
   const poll = async (): Promise<AnonymousAttempt> => {
-    const options = { urls: request.urls, credentials: { kind: 'anonymous' }, inboxPrefix: null } as const;
+    const options = {
+      urls: request.urls,
+      credentials: { kind: 'anonymous' },
+      inboxPrefix: null,
+      clientName: anonymousCheckClientName,
+    } as const;
     const dialled = await engine.connectTransport(options, clock, new AbortController().signal);
     if (!dialled.ok) return dialled.error.code === 'wrongPassword' ? 'refused' : 'unclear';
     dialled.value.close();

@@ -24,6 +24,7 @@ export default {
     apiLimitReached: 'API limit reached',
     metaRescue: 'Rescue: quorum changed',
     portProbed: 'Connection without a sign-in',
+    anonymousCheck: 'Anonymous access test',
     loginRefused: 'Sign-in refused',
     streamCreated: 'Stream created',
     streamChanged: 'Stream changed',
@@ -113,9 +114,10 @@ export default {
     uncompared: 'what changed, if anything, is unknown',
     vanished: 'found by polling; deleted, or lost with a server’s data',
     polled: 'found by polling; the client is unknown',
+    anonymousCheck: 'Conclave’s own; refused, as it should be',
   },
   flood: {
-    requests: 'API requests not read for {{pause}}: purges and clients are missing',
+    requests: 'API requests not read for {{pause}}: purges, and who made each change, are not listed',
     streams: 'stream advisories not read for {{pause}}',
     consumers: 'consumer advisories not read for {{pause}}',
     messages: 'failed messages not read for {{pause}}',
@@ -134,11 +136,20 @@ export default {
     paused: 'paused: too many events',
     missing: 'not received',
     unknown: 'unknown',
-    lacking: 'Who did what is unknown in {{accounts}}.',
-    askProvider:
-      'Changes, purges and failed messages are not reported here. Whoever runs the cluster can turn that on.',
-    lackingBody:
-      'Servers report changes, purges and failed messages only to the account itself. Sign in to it. Any account but $G can export its advisories instead.',
+    events: {
+      title: 'Conclave cannot see what clients do in {{accounts}}',
+      remedy:
+        'Servers report changes, purges and failed messages only to the account itself. Sign in to the account, or let it export its advisories, which any account but $G can.',
+      askProvider:
+        'Changes, purges and failed messages are not reported here. Whoever runs the cluster can turn that on.',
+    },
+    failedMessages: {
+      title: 'Conclave cannot see which messages fail in {{accounts}}',
+      remedy:
+        'Servers report a message that reaches max_deliver or is terminated only to the account itself. Sign in to the account, or let it export its advisories, which any account but $G can.',
+      askProvider:
+        'Messages that reach max_deliver or are terminated are not reported here. Whoever runs the cluster can turn that on.',
+    },
     setUp: 'Set up {{account}}…',
     observer: 'Refused sign-ins are reported only to users of the system account.',
   },
@@ -161,6 +172,6 @@ export default {
   bound: 'Events are kept until this page is closed or reloaded.',
   bound_service: 'The service keeps events for 14 days.',
   cut: 'Only the latest {{max}} events of each kind are listed. For earlier ones, choose a time range, or open the activity of one stream or server.',
-  gone: 'The event of this link is no longer kept',
+  gone: 'The event that this link points to is no longer kept',
   noneInRange: 'No events match in this time range',
 } as const;
