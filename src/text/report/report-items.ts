@@ -1,9 +1,10 @@
+import type { DurationMs } from '../../domain/base/time';
 import { compareSeverity, severities, type Finding } from '../../domain/cluster/diagnosis/finding';
 import type { SetupFlaw } from '../../domain/cluster/diagnosis/report/flaws';
 import { itemStates, type Readiness } from '../../domain/cluster/diagnosis/report/readiness';
 import { describeFinding } from '../findings/finding-text';
 import { formatAge, formatDuration } from '../format';
-import { formatList, joinSentences, withLabel } from '../locale';
+import { formatList, joinSentences } from '../locale';
 import type { Translate } from '../translator';
 import type { ReportItem, ReportProblem } from './report-document';
 import type { ReportNames } from './report-names';
@@ -14,13 +15,13 @@ export function reportItems(
   { items, asOf, since }: Readiness,
   names: ReportNames,
 ): readonly ReportItem[] {
+  const timeLeft = (takes: DurationMs) => formatAge(Math.max(1000, since + takes - asOf));
   const described = items.map(({ id, state, gap, takes, findings, flaws, intended }) => ({
     id,
     state,
-    // Alone, it would read as a fact.
-    title: state === 'failed' ? withLabel(t('report:wanted'), t(`report:item.${id}`)) : t(`report:item.${id}`),
+    title: t(`report:item.${id}`),
     note: joinSentences([
-      gap === null ? '' : t(`report:gap.${gap}`, { takes: formatDuration(takes), watched: formatAge(asOf - since) }),
+      gap === null ? '' : t(`report:gap.${gap}`, { takes: formatDuration(takes), left: timeLeft(takes) }),
       intended === 0 ? '' : t('report:intended', { count: intended }),
     ]),
     problems: [

@@ -92,6 +92,21 @@ it('passes only what it could check', () => {
   expect(reportOf({ suspected: [stalled] }).states['consumers']).toBe('suspected');
 });
 
+it('says when the result of a check that needs watching is due', () => {
+  const noteAfter = (watched: number) =>
+    reportOf({}, { since: at(2100 - watched) }).report.items.find(({ id }) => id === 'stability')!.note;
+  expect(noteAfter(180_000)).toBe(
+    'Nothing found so far. The result is due in 7 min, when Conclave has watched for 10 min.',
+  );
+  expect(noteAfter(580_000)).toContain('due in 20 s');
+});
+
+it('words every item as a requirement, which cannot be taken for the result', () => {
+  const titles = reportOf({ findings: [stalled] }).report.items.map(({ title }) => title);
+  expect(titles).toContain('Consumers should make progress');
+  expect(titles.filter((title) => !title.includes(' should '))).toEqual([]);
+});
+
 it('fails an item for a finding, unless that is intended', () => {
   expect(reportOf({ findings: [stalled] }).states['consumers']).toBe('failed');
   expect(reportOf({ findings: [{ ...stalled, intent: 'x' }] }).states['consumers']).toBe('passed');
