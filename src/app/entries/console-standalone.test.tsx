@@ -24,7 +24,17 @@ it('only a server of a cluster is to be joined by another before it is removed',
   await goTo('servers/leaf1/maintenance?mode=remove');
   await until(() => expect(screen.getByTestId('maintenance-verdict').textContent).toContain('runs JetStream alone'));
   expect(screen.queryByText('Add a server first')).toBeNull();
-  expect(screen.getByTestId('check-list').textContent).not.toContain('in progress');
+});
+
+it('the maintenance of a standalone server names what stops, and has no steps that need a peer', async () => {
+  const cluster = withEdge();
+  await openConsole(code, cluster, 'servers/leaf1/maintenance');
+  await until(() => screen.getByRole('heading', { name: 'Stopping leaf1 stops all its streams' }));
+  await until(() => expect(screen.getByTestId('stopping-asset').dataset['name']).toBe('SALES'));
+  expect(document.querySelector('main')!.textContent).not.toMatch(/leader|Move|Do not stop|another server/);
+  nodeOf(cluster, 'leaf1').up = false;
+  await until(() => screen.getByRole('heading', { name: 'leaf1 is down' }));
+  expect(screen.getByTestId('host-step').textContent).toContain('start');
 });
 
 it('the report warns that a standalone server deletes its streams when it joins a cluster', async () => {

@@ -29,6 +29,7 @@ const consumerParts = ['fetch', 'edit'] as const;
 
 type SubScreen =
   | 'maintenance'
+  | 'replace'
   | 'rolling-restart'
   | 'restore'
   | 'expected'
@@ -83,7 +84,10 @@ function decoded(part: string): string {
 }
 
 export function useRouteInfo(): RouteInfo {
-  return parseRoute(useLocation({ select: (location) => location.pathname }));
+  const route = parseRoute(useLocation({ select: (location) => location.pathname }));
+  // The maintenance page becomes the replacement once it has noted in its address that the server is away.
+  const isAway = useLocation({ select: (location) => Boolean(new URLSearchParams(location.searchStr).get('away')) });
+  return route.part === 'maintenance' && isAway ? { ...route, part: 'replace' } : route;
 }
 
 export interface Crumb {

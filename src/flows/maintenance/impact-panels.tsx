@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { isStandalone } from '../../domain/actions/maintenance/blockers';
 import { assetsOf, secondFailures, type NamedImpact } from '../../domain/actions/maintenance/stop-impact';
 import type { EvacuationCluster } from '../../domain/actions/evacuation/evacuation';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
@@ -56,9 +57,10 @@ export function StoppingAssets({ state, server, impact: named }: StoppingAssetsP
     if (servers.includes(server.name)) return <Status mark="busy" word={t('maintenance:state.busy')} />;
     return <Status mark="ok" word={t('maintenance:impact.moved', { servers: formatList(servers.map(literal)) })} />;
   };
+  const canMove = isInService(server.presence) && !isStandalone(cluster, server.domain);
   const moveButton = (stream: StreamKey, label: string) => (
     <CommandButton
-      command={isInService(server.presence) ? { kind: 'streamMove', stream, from: server.name } : null}
+      command={canMove ? { kind: 'streamMove', stream, from: server.name } : null}
       name={streamPlace(stream).name}
       size="small"
       label={label}

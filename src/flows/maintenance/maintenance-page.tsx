@@ -24,6 +24,7 @@ import { Comparison } from './comparison';
 import { CurrentStep } from './current-step';
 import { SecondFailures, StoppingAssets } from './impact-panels';
 import { RestartOrder } from './restart-order';
+import { StandaloneStop } from './standalone-stop';
 import { StepList } from './step-list';
 import { useMaintenance, type MaintenanceState } from './use-maintenance';
 
@@ -41,7 +42,8 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
   const hasBegun = state?.choices.since != null;
   const isSettled = state !== null && (state.current === null || state.current.id === 'balance');
   const isNoneChosen = state !== null && !hasBegun && state.order.length > 0 && state.server === null;
-  if (name !== null && state?.isReplacement) return <ReplacementPage name={name} state={state} />;
+  const alone = state && standaloneServerOf(state);
+  if (alone === null && name !== null && state?.isReplacement) return <ReplacementPage name={name} state={state} />;
   return (
     <Page
       title={name === null ? t('maintenance:restart.title') : t('maintenance:title', { server: literal(name) })}
@@ -55,6 +57,11 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
       <OmittedConsumers cluster={clusterRow} />
       {state === null ? (
         <Skeleton label={t('model:loading')} lines={8} />
+      ) : alone !== null ? (
+        <>
+          <StandaloneStop server={alone} />
+          {state.impact !== null && <StoppingAssets state={state} server={alone} impact={state.impact} />}
+        </>
       ) : (
         <>
           <OtherMutes name={name} state={state} />
@@ -89,6 +96,12 @@ export function MaintenancePage({ server: name, defaultMode }: MaintenancePagePr
   );
 }
 
+/** `null` also while the server's state is unknown, which the steps say. */
+function standaloneServerOf({ cluster, server }: MaintenanceState): ServerModel | null {
+  const isKnown = cluster.link === 'live' && server !== null && server.presence.kind !== 'unknown';
+  return isKnown && isStandalone(cluster, server.domain) ? server : null;
+}
+
 /** The mutes of a maintenance that was left, or that runs on another page. The list of steps shows this page's own. */
 function OtherMutes({ name, state }: { readonly name: ServerName | null; readonly state: MaintenanceState }) {
   const own = state.mute === null ? null : state.server?.name;
@@ -104,7 +117,7 @@ function OtherMutes({ name, state }: { readonly name: ServerName | null; readonl
 /** Says before the first step what would block a later one. */
 function MissingServer({
   cluster,
-  server: { name, domain },
+  server: { name },
 }: {
   readonly cluster: EvacuationCluster;
   readonly server: ServerModel;
@@ -113,8 +126,7 @@ function MissingServer({
   const held = cluster.streams.filter((one) => !isChanging(one) && peersOf(one).includes(name));
   const { homeless } = newHomes(cluster, cluster.link === 'live' ? held : [], name);
   return (
-    homeless.length > 0 &&
-    !isStandalone(cluster, domain) && (
+    homeless.length > 0 && (
       <Notice tone="warn" title={t('replace:add.title')}>
         <AddServer homeless={homeless} />
       </Notice>

@@ -29,7 +29,7 @@ export function ReplacementPage({ name, state }: { readonly name: ServerName; re
       <div data-testid="replacement" data-state={verdict} className="flex flex-col gap-4 wrap-anywhere">
         <h2 aria-live="polite" className="type-verdict flex items-center gap-3">
           <Mark tone={tones[verdict]} size={24} />
-          {t(`replace:verdict.${verdict}`)}
+          {t(`replace:verdict.${verdict}`, { server })}
         </h2>
         {replacement.stage === 'unknown' && <p>{t('maintenance:unknown')}</p>}
         {replacement.stage === 'noMetaLeader' && (

@@ -20,7 +20,7 @@ export interface AwayServer {
   readonly stage: 'away';
   readonly domain: DomainName;
   readonly target: PeerTarget;
-  /** Its streams that no other server can take. */
+  /** Its replicated streams that no other server can take. An R1 stream is lost with it, wherever there is room. */
   readonly homeless: readonly HomelessStream[];
   /** The servers that can take the others. */
   readonly takers: readonly ServerName[];
@@ -72,7 +72,9 @@ export function replacementOf(
       peer.server === null && peer.peer !== null
         ? { kind: 'peer', id: peer.peer }
         : { kind: 'server', name: peer.server ?? name };
-    const held = cluster.streams.filter(({ replicas }) => replicas.some((replica) => isOn(replica, peer)));
+    const held = cluster.streams.filter(
+      ({ replicas }) => replicas.length > 1 && replicas.some((replica) => isOn(replica, peer)),
+    );
     const isOnlyThere = ({ config, replicas }: ConsumerModel) =>
       isLasting({ config }) && replicas.every((replica) => isOn(replica, peer));
     return {

@@ -6,14 +6,14 @@ export default {
   verdict: {
     unknown: 'State unknown',
     noMetaLeader: 'Waiting for a meta leader',
-    needsServer: 'Start it again, or add a server',
-    away: 'Start it again, or remove it',
+    needsServer: 'Start {{server}} again, or add a server',
+    away: 'Start {{server}} again, or remove it',
     short: 'Streams need another server',
     refill: 'Replicas are catching up',
     done: 'Everything is fully replicated',
   },
   noMetaLeader:
-    'No server can join or be removed without one. An election takes seconds. If the meta group has lost quorum, follow the guide of that incident first.',
+    'No server can join or be removed without a meta leader. An election takes seconds. If the meta group has lost quorum, follow the guide of that incident first.',
   returns: {
     title: 'If it returns under its name',
     withDisk: 'With its disk, on any host: start it. It catches up, and loses only what it alone held in memory.',
@@ -33,10 +33,10 @@ export default {
     title: 'Add a server first',
     why_one: 'No other server can take a replica of {{count}} stream.',
     why_other: 'No other server can take a replica of {{count}} streams.',
-    tags: 'A new one needs the tags {{tags}}.',
-    uniqueTag: 'A new one needs a zone that their other replicas are not in.',
-    noRoom: 'The others lack the storage.',
-    how: 'Start one with the same configuration and tags, a new server name and an empty data directory. This page continues when it has joined.',
+    tags: 'A new server needs the tags {{tags}}.',
+    uniqueTag: 'A new server must be in a zone that holds no other replica of these streams.',
+    noRoom: 'The other servers have too little free storage.',
+    how: 'Start a server with the same configuration and tags, a new server name and an empty data directory. This page continues when it has joined.',
     without: 'Remove it without a new server…',
   },
   fate: {

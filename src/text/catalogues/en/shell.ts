@@ -52,6 +52,7 @@ export default {
     access: 'Account access',
     'what-if': 'Failure impact',
     maintenance: 'Maintenance',
+    replace: 'Replace',
     'rolling-restart': 'Rolling restart',
     messages: 'Messages',
     subjects: 'Subjects',

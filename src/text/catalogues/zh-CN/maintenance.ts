@@ -1,7 +1,7 @@
 export default {
   steps: '步骤',
   unknown: '当前未知：集群连接或服务器无响应。',
-  waiting: '正在等待此问题解决。',
+  waiting: '该情况解除后，此页面会自动继续。',
   state: {
     done: '已完成',
     skipped: '已跳过',
@@ -30,21 +30,21 @@ export default {
     remove: '{{server}} 退出集群',
   },
   step: {
-    ready: '其他服务器已就绪',
-    impact: '将停止的流',
+    ready: '检查其他服务器',
+    impact: '查看将停止的资源',
     leaders: '迁出领导者',
     copies: '迁出副本',
     meta: '迁出元数据组领导者',
     stop: '停止 {{server}}',
     start: '重新启动 {{server}}',
     remove: '从元数据组中移除',
-    whole: '副本已同步',
+    whole: '等待副本同步',
     balance: '均衡领导者',
   },
   count: {
     healthy_other: '{{healthy}}/{{count}} 个流健康',
-    accepted: '已迁移 {{moved}} 个，已接受 {{accepted}} 个',
-    noStops: '无',
+    accepted: '已迁移 {{moved}} 个，允许 {{accepted}} 个停止',
+    noStops: '没有资源停止',
     moved: '已迁移 {{done}}/{{of}}',
     staying_other: '已迁移 {{moved}} 个，保留 {{count}} 个',
     none: '无需迁移',
@@ -64,6 +64,7 @@ export default {
     ended: '维护完成',
     removed: '{{server}} 已退役',
     absent: '未找到服务器',
+    standalone: '停止 {{server}} 会使其所有流停止',
   },
   impact: {
     title: '随 {{server}} 停止的流和消费者',

@@ -5,8 +5,8 @@ export default {
   verdict: {
     unknown: '状态未知',
     noMetaLeader: '正在等待元数据组领导者',
-    needsServer: '重新启动它，或添加一台服务器',
-    away: '重新启动它，或将其移除',
+    needsServer: '重新启动 {{server}}，或添加一台服务器',
+    away: '重新启动 {{server}}，或将其移除',
     short: '流还需要一台服务器',
     refill: '副本正在追赶',
     done: '所有副本均已齐全并同步',
@@ -29,10 +29,10 @@ export default {
   add: {
     title: '请先添加一台服务器',
     why_other: '有 {{count}} 个流的副本没有其他服务器可以接收。',
-    tags: '它需要标签 {{tags}}。',
-    uniqueTag: '它需要位于其他副本未使用的可用区。',
+    tags: '新服务器需要标签 {{tags}}。',
+    uniqueTag: '新服务器必须位于没有这些流其他副本的可用区。',
     noRoom: '其他服务器的存储空间不足。',
-    how: '请使用相同的配置和标签、新的服务器名称和空的数据目录启动一台。它加入后，此页面会自动继续。',
+    how: '请使用相同的配置和标签、新的服务器名称和空的数据目录启动一台服务器。它加入后，此页面会自动继续。',
     without: '不添加新服务器，直接移除…',
   },
   fate: {

@@ -49,6 +49,7 @@ export default {
     access: '账户访问',
     'what-if': '故障影响',
     maintenance: '维护',
+    replace: '替换',
     'rolling-restart': '滚动重启',
     messages: '消息',
     subjects: '主题',
