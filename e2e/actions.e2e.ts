@@ -149,8 +149,8 @@ test(
     const confirm = removal.getByRole('button', { name: `Remove ${name}` });
     await expect(confirm).toHaveAttribute('aria-disabled', 'true');
     await expect(removal.getByRole('listitem').first()).toBeVisible();
-    const label = removal.getByText(new RegExp(`^Type ${name} \\d+ to confirm$`));
-    await removal.getByLabel('Confirmation').fill(/^Type (.*) to confirm$/.exec(await label.innerText())![1]!);
+    const label = removal.getByText(new RegExp(`will be lost: ${name} \\d+$`));
+    await removal.getByLabel('Confirmation').fill(/will be lost: (.*)$/.exec(await label.innerText())![1]!);
     await expect(confirm).not.toHaveAttribute('aria-disabled', 'true');
     await confirm.click();
     await expectRemoved(page);

@@ -58,8 +58,8 @@ test('removing a dead server known only by its ID requires accepting the loss of
   const confirm = removal.getByRole('button', { name: /^Remove / });
   await expect(confirm).toHaveAttribute('aria-disabled', 'true');
 
-  const asked = (await removal.getByText(/^Type \S+ 1 to confirm$/).textContent()) ?? '';
-  await removal.getByLabel('Confirmation').fill(asked.replace(/^Type (.*) to confirm$/, '$1'));
+  const asked = (await removal.getByText(/will be lost: \S+ 1$/).textContent()) ?? '';
+  await removal.getByLabel('Confirmation').fill(asked.replace(/^.*will be lost: /, ''));
   await expect(removal).toContainText('the streams of at least one account cannot be read');
   await expect(confirm).toHaveAttribute('aria-disabled', 'true');
   await removal.getByLabel('Accounts whose streams you accept losing').fill('CLOSED');

@@ -27,9 +27,9 @@ async function remove({ page, click }: Scene) {
   await expect(page.getByLabel('Accounts whose streams')).toHaveCount(0, patient);
   await expect(page.locator('[data-consequence="lost"]')).toContainText('ONLY_HERE');
   await expect(page.locator('[data-consequence="lost"]')).not.toContainText(/SHARD|COUNTED|KV_|_ALL/, patient);
-  const hint = await page.getByText(/^Type .* to confirm$/).innerText();
+  const hint = await page.getByText(/^Type .* to confirm$|^To confirm, type /).innerText();
   await click(page.getByLabel('Confirmation'));
-  await page.keyboard.type(hint.replace(/^Type (.*) to confirm$/, '$1'));
+  await page.keyboard.type(hint.replace(/^Type | to confirm$|^.*will be lost: /g, ''));
   await click(button(page, /^Remove /));
 }
 

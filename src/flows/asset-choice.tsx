@@ -159,7 +159,7 @@ interface CountFieldProps {
 
 /** An exact integer of up to 20 digits. Any other input yields 0, which is never sent to a server. */
 function CountField({ label, value, onValue }: CountFieldProps) {
-  const [text, setText] = useState(String(value));
+  const [text, setText] = useState(value === 0 ? '' : String(value));
   return (
     <TextField
       label={label}

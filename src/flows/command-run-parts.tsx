@@ -5,14 +5,19 @@ import type { Result } from '../lib/result';
 import { useAccountNames } from '../state/account/use-account-names';
 import { useStatus } from '../state/engine/use-engine-state';
 import { useMayRemove } from '../state/sign-in/use-person';
-import { literal } from '../text/literal';
 import { Notice } from '../ui/notice';
 import { Skeleton } from '../ui/skeleton';
 import { useTranslation, type Translate } from '../ui/translate';
 import { commandMessageKey } from '../widgets/command-text';
 import { describeServiceRefusal } from '../widgets/service-refusal';
 import { nameInWidth } from '../widgets/text-width';
-import { commandTargetName, confirmationText, describeCommandResult, describeRescueResponses } from './command-text';
+import {
+  commandTargetName,
+  confirmationPrompt,
+  confirmationText,
+  describeCommandResult,
+  describeRescueResponses,
+} from './command-text';
 import { GuardedButton } from './guard/guarded-button';
 import { commandQuestion } from './guard/questions';
 import { PlanView } from './plan-view';
@@ -70,7 +75,7 @@ function describeRefusal(t: Translate, plan: Plan, command: Command, typed: Type
   // The other outages are uncertain, and only an attempt can tell.
   if (plan.auditOutage === 'down' && typed.isEmergency !== true) return t('actions:auditOutage.down');
   const wanted = confirmationText(plan);
-  return wanted === null || isTypedAs(typed.target, wanted) ? null : t('actions:type', { text: literal(wanted) });
+  return wanted === null || isTypedAs(typed.target, wanted) ? null : confirmationPrompt(t, plan, wanted);
 }
 
 /** Shows whether the command has been sent yet. */

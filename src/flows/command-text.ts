@@ -33,6 +33,12 @@ export function confirmationText({ command, effect, basis, risk, removes }: Plan
   return effect.lost.length === 0 ? name : `${name} ${String(effect.lost.length)}`;
 }
 
+/** Asks for `wanted`, the plan's confirmation text, and names its parts if it has two. */
+export function confirmationPrompt(t: Translate, { effect }: Plan, wanted: string): string {
+  const hasCount = effect.kind === 'serverGoes' && effect.lost.length > 0;
+  return t(hasCount ? 'actions:typeWithLoss' : 'actions:type', { text: literal(wanted) });
+}
+
 /** Whether it does something that cannot be undone, apart from removing messages. */
 function isFinal(effect: Effect): boolean {
   if (effect.kind === 'consumerGoes') return effect.ackPending !== 0;

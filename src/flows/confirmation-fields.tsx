@@ -1,10 +1,9 @@
 import type { Plan } from '../domain/actions/commands/command';
-import { literal } from '../text/literal';
 import { TextField } from '../ui/field';
 import { useTranslation } from '../ui/translate';
 import { AuditOutageNotice } from './audit-outage';
 import { isBlocked } from './blocked';
-import { confirmationText } from './command-text';
+import { confirmationPrompt, confirmationText } from './command-text';
 import type { TypedConfirmation } from './typed-confirmation';
 
 export interface ConfirmationFieldsProps {
@@ -48,7 +47,7 @@ function TypedFields({ plan, typed, onType }: ConfirmationFieldsProps) {
       )}
       <TextField
         label={t('actions:confirmation')}
-        hint={t('actions:type', { text: literal(wanted) })}
+        hint={confirmationPrompt(t, plan, wanted)}
         mono
         value={typed.target}
         onChange={(event) => onType({ ...typed, target: event.target.value })}

@@ -1,5 +1,6 @@
 import type { Command } from '../domain/actions/commands/command';
 import { pauseSince, resetSince } from '../domain/actions/preconditions/min-versions';
+import type { Count } from '../domain/base/count';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../domain/base/ids';
 import { serverMs } from '../domain/base/time';
 import { compareVersions, lowestVersion, type Version } from '../domain/base/version';
@@ -47,11 +48,21 @@ export function ConsumerControls({ consumer, isPaused }: PauseProps) {
         'step-down': plan({ kind: 'consumerStepDown', consumer: key, preferred: null }, group.quorum.of > 1),
         pause: plan({ kind: 'consumerPause', consumer: key, until }, supports(pauseSince) && !isPaused),
         resume: plan({ kind: 'consumerPause', consumer: key, until: null }, supports(pauseSince) && isPaused),
-        reset: plan({ kind: 'consumerReset', consumer: key, sequence: null }, supports(resetSince)),
+        reset: plan(
+          { kind: 'consumerReset', consumer: key, sequence: firstResetChoice(consumer) },
+          supports(resetSince),
+        ),
         delete: plan({ kind: 'consumerDelete', consumer: key }),
       }}
     />
   );
+}
+
+/** A reset to the ack floor repeats only outstanding messages. Without any, the least that it can do is repeat the last. */
+function firstResetChoice({ ackPending, delivered }: ConsumerModel): Count | null {
+  if (ackPending !== 0) return null;
+  // 0 leaves the field empty.
+  return delivered.consumerSeq === 0 ? 0 : delivered.streamSeq;
 }
 
 /** Pauses a consumer (default: one hour) or resumes it. Hidden unless the servers support pausing (2.11+). */

@@ -87,7 +87,7 @@ export function CheckField(props: CheckFieldProps) {
         onChange={({ target }) => onChecked(target.checked)}
       />
       <div className="min-w-0">
-        <FieldCaption configKey={configKey}>
+        <FieldCaption label={label} configKey={configKey}>
           <label htmlFor={id}>{label}</label>
         </FieldCaption>
         <div id={note} className="type-small text-text-3">

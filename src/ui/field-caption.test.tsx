@@ -20,3 +20,8 @@ it.each([
   expect(screen.getByText('num_replicas')).toBeDefined();
   expect(screen.getByRole(role, { name: 'Replicas' })).toBeDefined();
 });
+
+it('leaves out a configuration key that only repeats the label', () => {
+  const { container } = render(<TextField label="Subjects" configKey="subjects" />);
+  expect(container.textContent).toBe('Subjects');
+});

@@ -5,9 +5,15 @@ export interface ConfigKeyProp {
   readonly configKey?: string | undefined;
 }
 
-/** A field's label, followed by its configuration key if it has one. */
-export function FieldCaption({ configKey, children }: ConfigKeyProp & { readonly children: ReactNode }) {
-  if (configKey === undefined) return children;
+interface FieldCaptionProps extends ConfigKeyProp {
+  /** The text that `children` shows. */
+  readonly label: string;
+  readonly children: ReactNode;
+}
+
+/** A field's label, followed by its configuration key unless that only repeats it. */
+export function FieldCaption({ label, configKey, children }: FieldCaptionProps) {
+  if (configKey === undefined || configKey === label.toLowerCase()) return children;
   return (
     <div className="flex min-w-0 flex-wrap items-baseline gap-x-2">
       {children}
@@ -21,7 +27,7 @@ export function FieldCaption({ configKey, children }: ConfigKeyProp & { readonly
 /** The visible heading of a fieldset. The accessible name comes from the fieldset's hidden legend. */
 export function GroupCaption({ label, configKey }: ConfigKeyProp & { readonly label: string }) {
   return (
-    <FieldCaption configKey={configKey}>
+    <FieldCaption label={label} configKey={configKey}>
       <span aria-hidden className="type-label text-text-3">
         {label}
       </span>

@@ -40,7 +40,7 @@ function Field({
   const hasNote = hint !== undefined || error !== undefined;
   return (
     <div className="flex min-w-0 flex-col gap-1">
-      <FieldCaption configKey={configKey}>
+      <FieldCaption label={label} configKey={configKey}>
         <label htmlFor={id} className={labelHidden === true ? 'sr-only' : 'type-label text-text-3'}>
           {label}
         </label>

@@ -116,7 +116,9 @@ describe('the replacement of a server', () => {
     cluster.nodes.set('n4', nodeOf(generateCluster({ servers: 4, streams: 0, accounts: 0 }), 'n4'));
     cluster.metaMembers.push('n4');
     await shows('away');
-    await until(() => screen.getByText('Type n3 1 to confirm'));
+    await until(() =>
+      screen.getByText('To confirm, type the server’s name and the number of streams that will be lost: n3 1'),
+    );
   });
 
   it('ends only when a server that has returned is refilled', async () => {

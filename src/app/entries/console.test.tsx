@@ -77,7 +77,7 @@ describe('the console during a failure', () => {
     await openConsole(code, cluster, 'servers/n3/take-out');
     nodeOf(cluster, 'n3').up = false;
     fireEvent.click(await until(() => screen.getByText('Remove it without a new server…')));
-    const wanted = await until(() => /Type (n3 \d+) to confirm/.exec(document.body.textContent)![1]);
+    const wanted = await until(() => /will be lost: (n3 \d+)/.exec(document.body.textContent)![1]);
     fireEvent.change(screen.getByLabelText('Confirmation'), { target: { value: wanted } });
     const isDisabled = () =>
       screen.getByText('Remove n3', { selector: 'button' }).getAttribute('aria-disabled') === 'true';
@@ -123,7 +123,7 @@ describe('the console during a failure', () => {
     );
     await goTo('activity');
     // The simulated cluster sends no audit advisories. Conclave finds that out once it listens to the accounts.
-    await until(() => expect(textOf('advisories-missing')).toContain('Who did what is unknown in APP'));
+    await until(() => expect(textOf('advisories-missing')).toContain('cannot see what clients do in APP'));
     emit({
       subject: 'APP.$JS.EVENT.ADVISORY.STREAM.SNAPSHOT_COMPLETE.AUDIT',
       json: advisory('snapshot_complete', { stream: 'AUDIT', error: 'flow control timeout' }),

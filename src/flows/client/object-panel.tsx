@@ -62,7 +62,6 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
         <div className="flex flex-wrap gap-2">
           {link === null && (
             <Button
-              look="primary"
               refused={canChange ? undefined : t('client:connection.refused')}
               disabled={isBusy}
               onClick={() => download.start({ kind: 'download', args: { stream, entry, name } })}

@@ -73,7 +73,9 @@ export function BucketsPage({ kind }: { readonly kind: BucketKind }) {
           <FilterField label={t('bucket-list:filter')} value={filter} onValue={(text) => set({ filter: text })} />
           <AccountFilter cluster={cluster} value={account} onValue={(value) => set({ account: value })} />
           {CreateBucket !== undefined && (
-            <ButtonLink href={paths.createBucket(key, kind, { account })}>{t(`bucket-list:${kind}.create`)}</ButtonLink>
+            <ButtonLink look="primary" href={paths.createBucket(key, kind, { account })}>
+              {t(`bucket-list:${kind}.create`)}
+            </ButtonLink>
           )}
         </>
       }

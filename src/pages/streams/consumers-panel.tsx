@@ -39,7 +39,7 @@ export function ConsumersPanel({ stream }: { readonly stream: StreamModel }) {
       right={
         <>
           {consumers.rows.length > 0 && <PeriodChip cluster={row} of="consumers" />}
-          <NewConsumerLink stream={stream} />
+          <NewConsumerLink stream={stream} isPrimary />
         </>
       }
       padding="none"
@@ -70,12 +70,18 @@ function areConsumersCounted({ consumers, config }: StreamModel): boolean {
   return consumers !== null && !consumers.isUnread && !consumers.unknown && (config !== null || consumers.count === 0);
 }
 
-export function NewConsumerLink({ stream }: { readonly stream: StreamModel }) {
+export function NewConsumerLink({
+  stream,
+  isPrimary = false,
+}: {
+  readonly stream: StreamModel;
+  readonly isPrimary?: boolean;
+}) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
   if (useFlows().CreateConsumer === undefined) return null;
   return (
-    <ButtonLink size="small" href={paths.createConsumer(cluster, stream)}>
+    <ButtonLink look={isPrimary ? 'primary' : 'normal'} size="small" href={paths.createConsumer(cluster, stream)}>
       {t('streams:createConsumer')}
     </ButtonLink>
   );

@@ -113,7 +113,9 @@ export function StreamsPage() {
             <ButtonLink href={paths.restore(key, { account })}>{t('streams:restore')}</ButtonLink>
           )}
           {CreateStream !== undefined && (
-            <ButtonLink href={paths.createStream(key, { account })}>{t('streams:create')}</ButtonLink>
+            <ButtonLink look="primary" href={paths.createStream(key, { account })}>
+              {t('streams:create')}
+            </ButtonLink>
           )}
         </>
       }

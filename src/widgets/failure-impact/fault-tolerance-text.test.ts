@@ -12,6 +12,7 @@ beforeAll(async () => {
 type Known = Parameters<typeof describeFaultTolerance>[1];
 const healthy: Known = {
   servers: 5,
+  replicated: 2,
   uncertain: 0,
   nextLoss: [],
   metaNextLoss: [],
@@ -35,6 +36,16 @@ describe("the cluster's fault tolerance summary", () => {
     expect(reported({}, { responding: 4, single: 1, zones })).toBe(
       'Fault tolerance: any 1 of the 4 remaining servers (excluding 1 R1 stream); Tolerates losing any one zone (az)',
     );
+  });
+
+  it('promises nothing for streams if none is replicated', () => {
+    const metas = [{ domain: domainName(''), survives: 1, of: 3 }];
+    const zones = [{ kind: 'az', of: 3, stopping: [] }];
+    const none = 'Fault tolerance: none, because no stream is replicated';
+    expect(reported({ servers: 3, replicated: 0 }, { responding: 3, single: 6, metas, zones })).toBe(
+      `${none}; Meta group tolerates losing 1 of 3 peers`,
+    );
+    expect(reported({ servers: 1, replicated: 0 }, { responding: 1, single: 6 })).toBe(none);
   });
 
   it('names the servers that must not fail, and the fault tolerance of the meta group', () => {

@@ -4,22 +4,30 @@ import { literal } from '../../text/literal';
 import { formatList } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
 
-type FaultToleranceInput = Pick<Summary, 'resilience' | 'servers' | 'uncertain' | 'nextLoss' | 'metaNextLoss'>;
+type FaultToleranceInput = Pick<
+  Summary,
+  'resilience' | 'servers' | 'replicated' | 'uncertain' | 'nextLoss' | 'metaNextLoss'
+>;
 
 /** Maximum names listed; the rest become an ellipsis. */
 const maxNamesShown = 4;
 
 /** The cluster's fault tolerance as separate statements: servers, the meta group, each kind of zone, and what is unknown. */
 export function describeFaultTolerance(t: Translate, summary: FaultToleranceInput): readonly string[] {
-  const { responding, survives, metas, zones, metasNotKnown } = summary.resilience;
+  const { responding, survives, single, metas, zones, metasNotKnown } = summary.resilience;
   if (responding === 0) return [];
-  if (survives >= responding) return [t('what-if:survive.nothing')];
+  // Any promise would exclude every stream that there is.
+  const isUnreplicated = summary.replicated === 0 && single > 0;
+  if (survives >= responding) return [t(isUnreplicated ? 'what-if:survive.unreplicated' : 'what-if:survive.nothing')];
+  const tolerated = isUnreplicated ? 0 : survives;
   // Mention the meta group only if there is just one and it tolerates more than the cluster as a whole.
-  const meta = metas.length === 1 && metas[0] !== undefined && metas[0].survives > survives ? [metas[0]] : [];
+  const meta = metas.length === 1 && metas[0] !== undefined && metas[0].survives > tolerated ? [metas[0]] : [];
   return [
-    describeServerTolerance(t, summary),
+    isUnreplicated ? t('what-if:survive.unreplicated') : describeServerTolerance(t, summary),
     ...meta.map((group) => t('what-if:survive.meta', { peers: group.survives, of: group.of })),
-    ...zones.map((zone) => describeZoneTolerance(t, zone)),
+    ...zones
+      .filter(({ stopping }) => !isUnreplicated || stopping.length > 0)
+      .map((zone) => describeZoneTolerance(t, zone)),
     ...(summary.uncertain + metasNotKnown > 0 ? [t('what-if:survive.uncertain')] : []),
   ];
 }

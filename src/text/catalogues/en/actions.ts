@@ -91,6 +91,7 @@ export default {
   replicaOn: 'Replica on',
   confirmation: 'Confirmation',
   type: 'Type {{text}} to confirm',
+  typeWithLoss: 'To confirm, type the server’s name and the number of streams that will be lost: {{text}}',
   targetServer: 'Server',
   replicaCount: 'Replicas',
   replicas_one: '{{count}} replica',

@@ -38,7 +38,7 @@ export default {
   upTo: 'up to {{amount}}',
   now: 'now',
   inAbout: 'in about {{time}}',
-  noLossInSight: 'not in sight',
+  noLossInSight: 'not expected',
   unnamedSite: 'No domain',
   flowCount_one: '{{count}} flow',
   flowCount_other: '{{count}} flows',

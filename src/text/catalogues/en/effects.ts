@@ -11,8 +11,8 @@ export default {
   },
   untilInSync: 'Until the new replica is in sync.',
   granted: {
-    page: '{{server}} holds the grant to stop, which its Maintenance page took at {{time}}.',
-    script: '{{server}} holds the grant to stop, which a script took at {{time}}.',
+    page: '{{server}} may be stopped at any moment: its maintenance was begun on the Maintenance page at {{time}}.',
+    script: '{{server}} may be stopped at any moment: a script began its maintenance at {{time}}.',
   },
   mayElect: {
     damaged:
@@ -202,7 +202,7 @@ export default {
     pauseUntil: 'Until',
     pauseUntilHint: 'In this browser’s local time.',
     resetTo: 'Redeliver from',
-    resetFloor: 'The ack floor',
+    resetFloor: 'The ack floor (repeats the outstanding messages)',
     resetSequence: 'A specific sequence',
     sequence: 'Sequence',
     purgeSubject: 'Subject',

@@ -97,7 +97,7 @@ export default {
   stay: {
     everywhere: 'blocked: already on every other server',
     tags: 'blocked: no other server is tagged {{tags}}',
-    uniqueTag: 'blocked: no unused value of the unique tag',
+    uniqueTag: 'blocked: each other server shares its unique_tag with a replica, or lacks that tag',
     noRoom: 'blocked: no other server has enough storage',
     atRisk: 'blocked: a move could lose messages',
     noneFits: 'blocked: no other server is eligible',

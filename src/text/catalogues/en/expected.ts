@@ -58,7 +58,7 @@ export default {
   meaning: {
     retired: 'This is not reported as a problem. The entry stays until you drop it or save again.',
     unknown: 'It has not been read yet, or a server that may hold it is not responding or has just started.',
-    new: 'It exists, but would not be missed.',
+    new: 'It exists, but is not on the list, so Conclave would not report it if it disappeared.',
   },
   kind: { stream: 'Stream', consumer: 'Consumer', keyValue: 'KV bucket', objects: 'Object store' },
   column: {

@@ -118,7 +118,7 @@ export default {
   losses: {
     open: 'What was lost…',
     title: 'What was lost',
-    none: 'No loss is open.',
+    none: 'There is no open incident about lost messages.',
     stream: 'Stream',
     lost: 'Lost',
     held: 'Held before',
@@ -175,7 +175,8 @@ export default {
     mark: 'This is intended',
     withdraw: 'No longer intended',
     list: 'Intended ({{count}})',
-    effect: 'What is intended is not counted or reported when it returns, unless it is more severe.',
+    effect:
+      'A finding that is marked as intended is not counted or reported when it returns, unless it is more severe.',
   },
   holdUp: {
     blocked: 'Blocked at message {{sequence}} on {{subject}}',

@@ -1,5 +1,5 @@
 export default {
-  none: 'No run is left.',
+  none: 'There are no runs.',
   stale: 'The state of these runs is unknown. What is shown may be out of date.',
   goesOn: 'You can close this panel. The run continues under Runs, for as long as this page is open.',
   goesOn_service: 'You can close this page. The service continues, and lists the run under Runs.',

@@ -12,7 +12,7 @@ export default {
   elections_other: '{{count}} of them are leaders. Writes pause briefly for each election.',
   uneven:
     'Some servers keep more than others: tags, zones or limits rule out the emptier ones, or the meta leader would not choose them.',
-  more: 'This is the limit of one run. Plan again afterwards.',
+  more: 'One run moves no more replicas than these. Plan again afterwards to move the rest.',
   unfit_one: '{{count}} stream is left out, because its replicas are not in sync.',
   unfit_other: '{{count}} streams are left out, because their replicas are not in sync.',
   leaders: 'Leaders do not follow automatically. Balance them under Placement.',

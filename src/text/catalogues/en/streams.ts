@@ -170,8 +170,9 @@ export default {
     moreCopies_one: '{{count}} more stream gets it.',
     moreCopies_other: '{{count}} more streams get it.',
     nearest: 'Nearest',
-    noConsumer: 'No consumer takes it.',
-    noInterest: 'No consumer takes it, so this interest stream discards it unless a mirror or source reads it.',
+    noConsumer: 'No consumer receives this subject.',
+    noInterest:
+      'No consumer receives this subject, so this interest stream discards its messages unless a mirror or source reads them.',
     unknownConsumers: 'Some consumers or their filters are unknown.',
     subscribers: 'Subscribers',
     noSubscriber: 'No client subscribes to it directly.',

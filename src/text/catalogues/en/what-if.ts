@@ -138,6 +138,7 @@ export default {
     critical_other: 'Single points of failure (excluding R1 streams): {{servers}}',
     meta: 'Meta group tolerates losing {{peers}} of {{of}} peers',
     nothing: 'Nothing replicated would be stopped by a server failure',
+    unreplicated: 'Fault tolerance: none, because no stream is replicated',
     zone: 'Tolerates losing any one zone ({{kind}})',
     zoneNot_one: 'Does not tolerate losing zone {{zones}}',
     zoneNot_other: 'Does not tolerate losing any of these zones: {{zones}}',

@@ -77,7 +77,7 @@ export default {
   since: 'Requires nats-server {{since}} or later.',
   newLine: 'Shift+Enter starts a new line.',
   unreplicated:
-    'R1 is not replicated: it is unavailable while its server is down, and lost with that server’s storage. There is room for R3.',
+    'R1 is not replicated: it is unavailable while its server is down, and lost with that server’s storage. Enough servers are eligible for R3.',
   final: 'Once enabled, this cannot be disabled.',
   add: 'Add',
   remove: 'Remove',
@@ -183,10 +183,10 @@ export default {
       notUnicode: 'The file is not UTF-8 or UTF-16 text. Save it as UTF-8 and try again.',
     },
     other: {
-      natsCommand: 'This is a nats command. Use JSON instead, such as the output of {{command}}.',
-      kubernetes: 'This is a Kubernetes resource. Use JSON instead, such as the output of {{command}}.',
-      terraform: 'This is a Terraform configuration. Use JSON instead, such as the output of {{command}}.',
-      report: 'This is human-readable output. Use JSON instead, such as the output of {{command}}.',
+      natsCommand: 'A nats command cannot be imported. Paste the output of {{command}} instead.',
+      kubernetes: 'Kubernetes resources cannot be imported. Paste the output of {{command}} instead.',
+      terraform: 'Terraform configurations cannot be imported. Paste the output of {{command}} instead.',
+      report: 'Human-readable output cannot be imported. Paste the output of {{command}} instead.',
       names: 'This is a list, not a configuration. Use the output of {{command}} for one of its items.',
       several: 'The input contains several configurations. Use only one, such as the output of {{command}}.',
       streamConfig: 'This is a stream configuration. To create a stream, select “New stream…” on the Streams page.',

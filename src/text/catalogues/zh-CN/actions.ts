@@ -90,6 +90,7 @@ export default {
   replicaOn: '副本所在服务器',
   confirmation: '确认',
   type: '输入 {{text}} 以确认',
+  typeWithLoss: '请输入服务器名称和将丢失的流的数量以确认：{{text}}',
   targetServer: '服务器',
   replicaCount: '副本数',
   replicas_other: '{{count}} 个副本',

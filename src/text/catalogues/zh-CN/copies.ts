@@ -36,7 +36,7 @@ export default {
   upTo: '最多 {{amount}}',
   now: '现在',
   inAbout: '约 {{time}} 后',
-  noLossInSight: '暂无风险',
+  noLossInSight: '预计不会',
   unnamedSite: '无域',
   flowCount_other: '{{count}} 条数据流',
   waitingFact: '等待中：{{amount}}',

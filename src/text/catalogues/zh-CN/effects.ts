@@ -10,8 +10,8 @@ export default {
   },
   untilInSync: '直到新副本完成同步。',
   granted: {
-    page: '{{server}} 持有停止许可，由其维护页面于 {{time}} 取得。',
-    script: '{{server}} 持有停止许可，由脚本于 {{time}} 取得。',
+    page: '{{server}} 随时可能被停止：其维护已于 {{time}} 在“维护”页面开始。',
+    script: '{{server}} 随时可能被停止：脚本已于 {{time}} 开始对其维护。',
   },
   mayElect: {
     damaged:
@@ -156,7 +156,7 @@ export default {
     pauseUntil: '暂停至',
     pauseUntilHint: '以此浏览器的本地时间为准。',
     resetTo: '重新投递的起点',
-    resetFloor: '确认下限',
+    resetFloor: '确认下限（重新投递待确认的消息）',
     resetSequence: '指定序列号',
     sequence: '序列号',
     purgeSubject: '主题',

@@ -83,7 +83,7 @@ export default {
   stay: {
     everywhere: '受阻：其他服务器均已有副本',
     tags: '受阻：没有其他服务器带有标签 {{tags}}',
-    uniqueTag: '受阻：唯一标签没有未使用的值',
+    uniqueTag: '受阻：其他服务器的 unique_tag 均已有副本，或缺少该标签',
     noRoom: '受阻：其他服务器的存储空间均不足',
     atRisk: '受阻：迁移可能丢失消息',
     noneFits: '受阻：没有其他符合条件的服务器',

@@ -52,7 +52,7 @@ export default {
   meaning: {
     retired: '这不会被报告为问题。该条目会一直保留，直到你移除它或重新保存。',
     unknown: '它尚未被读取，或者可能持有它的服务器无响应或刚刚启动。',
-    new: '它存在，但缺失时不会被报告。',
+    new: '它存在，但不在列表中，因此即使消失，Conclave 也不会报告。',
   },
   kind: { stream: '流', consumer: '消费者', keyValue: '键值存储桶', objects: '对象存储' },
   column: {

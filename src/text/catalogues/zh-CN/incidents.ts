@@ -106,7 +106,7 @@ export default {
   losses: {
     open: '丢失的内容…',
     title: '丢失的内容',
-    none: '没有未关闭的丢失记录。',
+    none: '没有关于消息丢失的未解决故障。',
     stream: '流',
     lost: '至少丢失',
     held: '此前的消息',

@@ -106,6 +106,7 @@ export default {
     critical_other: '单点故障（不含 R1 流）：{{servers}}',
     meta: '元数据组可容忍 {{of}} 个对等节点中的 {{peers}} 个发生故障',
     nothing: '没有会因服务器故障而中断的多副本资源',
+    unreplicated: '容错能力：无，因为没有多副本的流',
     zone: '可容忍任一可用区（{{kind}}）故障',
     zoneNot_other: '无法容忍以下任一可用区故障：{{zones}}',
     cluster: '可容忍任一集群故障',
