@@ -63,22 +63,27 @@ describe.each<[string, ConfigFields, FormProps['wordsOf']]>([
   ['key-value bucket', keyValueFields, bucketFormTexts],
   ['object store', objectFields, bucketFormTexts],
 ])('the %s wizard', (_, fields, wordsOf) => {
-  it.each([false, true])('shows the key of every field, outside its label (locked: %s)', (isLocked) => {
+  it.each([false, true])('shows each key that differs from its label, outside that (locked: %s)', (isLocked) => {
     const { container } = render(<Form fields={fields} wordsOf={wordsOf} isLocked={isLocked} />);
     const shown = screen
       .getAllByTestId('wizard-field')
       .map((field) => [...field.querySelectorAll('code')].map(({ textContent }) => textContent));
-    expect(shown).toEqual(Object.values(fields).map((shape) => keysOf(shape)));
+    const labels = screen
+      .getAllByTestId('wizard-field')
+      .map((field) => [...field.querySelectorAll('label, legend')].map(({ textContent }) => textContent.toLowerCase()));
+    expect(shown).toEqual(
+      Object.values(fields).map((shape, at) => keysOf(shape).filter((key) => !labels[at]!.includes(key))),
+    );
     expect(container.querySelector('label code, legend code')).toBeNull();
   });
 });
 
 it.each([
   ['maxAge', 'textbox', 'Maximum age', 'max_age'],
-  ['subjects', 'textbox', 'Subjects', 'subjects'],
+  ['subjects', 'textbox', 'Subjects', null],
   ['denyPurge', 'checkbox', 'Deny purge', 'deny_purge'],
   ['discard', 'group', 'Discard policy', 'discard'],
-  ['metadata', 'group', 'Metadata', 'metadata'],
+  ['metadata', 'group', 'Metadata', null],
   ['placement', 'textbox', 'Tags', 'placement.tags'],
   ['sources', 'textbox', 'API prefix', 'sources[0].external.api'],
 ])('the accessible name in %s is exactly the label', (field, role, name, key) => {
@@ -86,5 +91,5 @@ it.each([
   render(<Form fields={fields} wordsOf={streamFormTexts} />);
   const control = within(screen.getByTestId('wizard-field'));
   expect(control.getByRole(role, { name })).toBeDefined();
-  expect(control.getByText(key, { selector: 'code' })).toBeDefined();
+  expect(control.queryAllByText(key ?? /./, { selector: 'code' })).toHaveLength(key === null ? 0 : 1);
 });
