@@ -7,7 +7,7 @@ import { startCluster } from './cluster/cluster.mjs';
 import { choosePort } from './cluster/ports.mjs';
 import { actOn, takeDemo } from './demo/control.mjs';
 import { embedOptions, embedUsage } from './demo/options.mjs';
-import { atEnd, fillStep, limitedAccounts, runDemo, setUp, step } from './demo/run-demo.mjs';
+import { atEnd, limitedAccounts, runDemo, scenarioStep, setUp, step } from './demo/run-demo.mjs';
 import { describeServers } from './demo/servers.mjs';
 import { accountUsersOf } from './demo/users.mjs';
 import { serveCluster } from './service/for-cluster.mjs';
@@ -41,7 +41,8 @@ await runDemo(embedOptions, embedUsage, async (options) => {
   atEnd(() => host.close());
   perform = async ({ action, server }) => {
     // The example's data and its list of servers last for one run.
-    if (action === 'reset' || action === 'add') throw new Error(`${action} is only for the demo of: npm start`);
+    if (action === 'reset' || action === 'add' || action === 'faults' || action === 'cause' || action === 'mend')
+      throw new Error(`${action} is only for the demo of: npm start`);
     return actOn(cluster, { action, ...(server === undefined ? {} : { server }) });
   };
   console.log(`Host page: ${host.address}`);
@@ -111,8 +112,6 @@ async function busyCluster(options) {
     ({ servers }) => describeServers(servers),
   );
   atEnd(() => cluster.dispose());
-  await fillStep(cluster);
-  const { startTraffic } = await import('./demo/traffic.mjs');
-  atEnd((await startTraffic(cluster, { varies: true })).stop);
+  atEnd((await scenarioStep(cluster, { topology: 'one', hasTraffic: true })).stop);
   return cluster;
 }

@@ -4,14 +4,18 @@
  * modes: as a page that connects by itself, and through the service. `npm run dev` does the same with hot reload.
  */
 import { randomBytes } from 'node:crypto';
-import { rmSync } from 'node:fs';
+import { existsSync, rmSync, writeFileSync } from 'node:fs';
 import { startCluster } from './cluster/cluster.mjs';
 import { choosePort, isFree } from './cluster/ports.mjs';
 import { readState, stateFile } from './cluster/state.mjs';
+import { describeAddresses } from './demo/addresses.mjs';
+import { demoConfig } from './demo/config.mjs';
 import { actOn, takeDemo } from './demo/control.mjs';
+import { describeFaults, switchFault } from './demo/faults/faults.mjs';
 import { startOptions, startUsage } from './demo/options.mjs';
+import { offeredCommand, panelState } from './demo/panel.mjs';
 import { realisticOptions } from './demo/realistic.mjs';
-import { atEnd, fillStep, limitedAccounts, runDemo, setUp, step } from './demo/run-demo.mjs';
+import { atEnd, limitedAccounts, runDemo, scenarioStep, setUp, step } from './demo/run-demo.mjs';
 import { describeServers } from './demo/servers.mjs';
 import { DemoService } from './demo/service.mjs';
 import { pageCredentials } from './demo/users.mjs';
@@ -32,7 +36,7 @@ async function startDemo(options) {
   const { topology } = options;
   /** @type {Parameters<typeof takeDemo>[0]} */
   let perform = () => Promise.reject(new Error('the demo is still starting'));
-  const { folder, release } = await takeDemo((command) => perform(command));
+  const { folder, release, inTurn } = await takeDemo((command) => perform(command));
   atEnd(release);
   const data = `${folder}/${dataFolders[topology]}`;
   // Apart from the servers' data, so that browsers stay signed in after a `reset`.
@@ -46,24 +50,33 @@ async function startDemo(options) {
   // One name for every build, because a page keeps running while the service is built again.
   if (options.isDev) Object.assign(process.env, { CONCLAVE_BUILD: 'dev', NODE_ENV: 'development' });
   // Packages can be imported only now that they are known to be installed.
-  const [{ servePages }, { fillDemo }, { startTraffic }] = await Promise.all([
-    options.isDev ? import('./dev/pages.mjs') : import('./serve/page-server.mjs'),
-    import('./demo/fill.mjs'),
-    import('./demo/traffic.mjs'),
-  ]);
+  const { servePages } = await (options.isDev ? import('./dev/pages.mjs') : import('./serve/page-server.mjs'));
 
   const code = randomBytes(16).toString('hex');
   /** @type {import('./cluster/cluster.mjs').Cluster} */
   let cluster;
   /** @type {import('./demo/streaming.mjs').DemoStreaming | undefined} */
   let streaming;
+  /** @type {import('./demo/scenario.mjs').Scenario} */
+  let scenario;
+  /** @type {Set<string>} */
+  const removed = new Set();
+  const state = () => panelState(cluster.servers, scenario.faults, removed);
+  const panel = async (/** @type {unknown} */ asked) => {
+    if (asked === undefined) return state();
+    const command = offeredCommand(state(), asked);
+    if (command === undefined) throw new Error('the panel does not offer this command now');
+    await inTurn(command);
+    return state();
+  };
   const pages = await servePages({
     root: demoBuild.directory,
     port: (await isFree(options.port)) ? options.port : 0,
     wsOrigins: [],
-    demo: { code, credentials: () => ({ ...pageCredentials(cluster), streaming: streaming?.map(pageAccess) }) },
+    demo: { code, panel, credentials: () => ({ ...pageCredentials(cluster), streaming: streaming?.map(pageAccess) }) },
   });
   atEnd(pages.close);
+  pages.setConfig(demoConfig);
 
   const allowedOrigins = [pages.url, pages.url.replace('127.0.0.1', 'localhost')];
   const open = () =>
@@ -75,21 +88,25 @@ async function startDemo(options) {
       allowedOrigins,
       ports: preferred,
     });
+  const hasShop = topology === 'one' || topology === 'super';
+  const shopMark = `${data}/shop`;
+  const isEarlierData = hasShop && existsSync(stateFile(data)) && !existsSync(shopMark);
+  const markData = () => hasShop && writeFileSync(shopMark, '');
   cluster = await step('servers', open, (started) => describeServers(started.servers));
   atEnd(() => cluster.dispose());
   pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
 
-  const traffic = options.hasTraffic ? startTraffic : undefined;
-  await fillStep(cluster);
-  let running = await traffic?.(cluster, { varies: true });
-  atEnd(() => running?.stop());
+  if (isEarlierData) await earlierDataStep(cluster);
+  markData();
+  scenario = await scenarioStep(cluster, options);
+  atEnd(() => scenario.stop());
   const startStreaming = async () => {
     if (streamingServer === undefined) return [];
     const { DemoStreaming } = await import('./demo/streaming.mjs');
     const { hasTraffic } = options;
     streaming = new DemoStreaming({ binary: streamingServer.path, dir: streamingData, allowedOrigins, hasTraffic });
     await streaming.start();
-    pages.setConfig({ streaming: streaming.map(pageAddress) });
+    pages.setConfig({ ...demoConfig, streaming: streaming.map(pageAddress) });
     return streaming.map((name, { servers }) => `${servers.map((server) => server.name).join(', ')} in ${name}`);
   };
   atEnd(() => streaming?.stop());
@@ -98,37 +115,50 @@ async function startDemo(options) {
   const service = new DemoService(serviceData, await servicePort(pages.port, options.port), prepare);
   atEnd(() => service.stop());
   const startService = () => service.start(cluster, streaming?.map(serviceAccess));
-  console.log(await startService());
+  const serviceAddresses = await startService();
 
   const reset = async () => {
     await service.stop();
-    await running?.stop();
+    await scenario.stop();
     await cluster.dispose();
     await streaming?.stop();
     [data, streamingData].forEach(discard);
     cluster = await open();
     pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
-    await fillDemo(cluster);
-    running = await traffic?.(cluster, { varies: true });
+    removed.clear();
+    markData();
+    scenario = await scenarioStep(cluster, options);
     await startStreaming();
     return `all servers were recreated; sign in again on the demo's page\n${await startService()}`;
   };
-  perform = async ({ action, server }) => {
+  perform = async ({ action, server, fault }) => {
     if (action === 'reset') return reset();
+    if (fault !== undefined) await switchFault(scenario.faults, action, fault);
+    if (fault !== undefined || action === 'faults') return describeFaults(scenario.faults);
     if (server !== undefined && streaming?.has(server)) {
       await streaming.act(action, server);
       return streaming.status();
     }
     const text = await actOn(cluster, { action, ...(server === undefined ? {} : { server }) });
+    if (action === 'remove' && server !== undefined) removed.add(server);
     pages.setWsOrigins(cluster.servers.map((other) => other.wsUrl));
     return action === 'status' && streaming !== undefined ? `${text}\n\n${await streaming.status()}` : text;
   };
-  console.log(`Conclave is ready: ${pages.url}/#demo=${code}`);
+  console.log(describeAddresses(`${pages.url}/#demo=${code}`, serviceAddresses));
 }
 
 /** @param {string} folder */
 function discard(folder) {
   rmSync(folder, { recursive: true, force: true });
+}
+
+/** @param {import('./cluster/cluster.mjs').Cluster} cluster */
+function earlierDataStep(cluster) {
+  return step(
+    'data of an earlier demo',
+    async () => (await import('./demo/shop/earlier-data.mjs')).adoptEarlierData(cluster),
+    () => 'its streams stay beside those of the shop; --fresh discards them',
+  );
 }
 
 function streamingServerStep() {

@@ -1,13 +1,11 @@
 // @ts-check
 /**
- * The demo's assets: about thirty streams of every kind, with limits that keep them small. Written as plain data with
+ * The assets of the tests' cluster: about thirty streams of every kind, with limits that keep them small. Written as plain data with
  * the JetStream API's field names, so that it reads like a configuration.
  */
 
-/** @typedef {Record<string, unknown> & { name: string }} StreamConfig */
-/** @typedef {Record<string, unknown> & { durable_name: string }} ConsumerConfig */
-/** @typedef {{ account: 'orders' | 'app', config: StreamConfig, consumers?: ConsumerConfig[] }} DemoStream */
-/** @typedef {{ account: 'orders' | 'app', subject: string, rate: number }} Publishing `rate` in messages per second */
+/** @typedef {import('./tables.mjs').ConsumerConfig} ConsumerConfig */
+/** @typedef {import('./tables.mjs').DemoStream} DemoStream */
 
 const MiB = 1024 * 1024;
 const seconds = 1_000_000_000;
@@ -164,7 +162,7 @@ export const demoBuckets = { keyValue: ['settings', 'carts'], objects: ['reports
 
 /**
  * Light traffic, about 200 messages per second in total.
- * @type {readonly Publishing[]}
+ * @type {readonly import('./tables.mjs').Publishing[]}
  */
 export const demoTraffic = [
   { account: 'orders', subject: 'orders.all.eu', rate: 30 },
@@ -194,7 +192,7 @@ export const demoTraffic = [
 /**
  * Pull consumers and their read rates in messages per second. A consumer that reads slower than messages arrive falls
  * behind until the stream's limits cap its backlog.
- * @type {readonly { account: 'orders' | 'app', stream: string, consumer: string, rate: number }[]}
+ * @type {readonly import('./tables.mjs').Reading[]}
  */
 export const demoReaders = [
   { account: 'orders', stream: 'ORDERS', consumer: 'billing', rate: 40 },
@@ -214,11 +212,7 @@ export const demoReaders = [
   { account: 'app', stream: 'EMAILS', consumer: 'send', rate: 4 },
 ];
 
-/**
- * Readers whose consumers last only as long as the client: `ephemeral` consumers are named by the server, and `ordered`
- * ones are what client libraries create for watchers.
- * @type {readonly { account: 'orders' | 'app', stream: string, kind: 'ephemeral' | 'ordered', rate: number }[]}
- */
+/** @type {readonly import('./tables.mjs').Watching[]} */
 export const demoWatchers = [
   { account: 'orders', stream: 'ORDERS', kind: 'ephemeral', rate: 40 },
   { account: 'app', stream: 'EVENTS', kind: 'ordered', rate: 60 },

@@ -30,9 +30,16 @@ const transport = ({ hasWebSocket, clientTls }) => ({
  * @param {readonly import('../cluster/server.mjs').ServerInfo[]} [servers] defaults to all except leaf nodes, where a
  *   client would see the streams of the leaf node's domain
  * @param {string} [name] of the application, as the servers report it
+ * @param {import('nats.ws').ConnectionOptions} [options] of the client library
  * @returns {Promise<NatsConnection>}
  */
-export function connectAs(cluster, login, servers = cluster.servers.filter(({ kind }) => kind !== 'leaf'), name) {
+export function connectAs(
+  cluster,
+  login,
+  servers = cluster.servers.filter(({ kind }) => kind !== 'leaf'),
+  name,
+  options,
+) {
   const { user, password, inboxPrefix, jwt, seed } = cluster.logins[login];
   const connecting = nats.connect({
     ...transport(cluster),
@@ -47,6 +54,7 @@ export function connectAs(cluster, login, servers = cluster.servers.filter(({ ki
     reconnectTimeWait: 500,
     waitOnFirstConnect: true,
     timeout: 3_000,
+    ...options,
   });
   return within(connecting, { what: `a server accepts a connection of ${login}` });
 }

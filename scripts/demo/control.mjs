@@ -85,14 +85,24 @@ function answersAt(path) {
  * The socket is the lock: only one process can bind it, and it stops responding when that process exits.
  * @param {(command: Command) => Promise<string>} perform called for one command at a time
  * @param {string} [folders]
- * @returns {Promise<{ number: number, folder: string, release: () => void }>}
+ * @returns {Promise<{ number: number, folder: string, release: () => void, inTurn: typeof perform }>} `inTurn` performs a
+ *   command from elsewhere, after those that are waiting
  */
 export async function takeDemo(perform, folders = demoFolders) {
+  /** @type {Promise<unknown>} */
+  let queue = Promise.resolve();
+  /** @type {typeof perform} */
+  const inTurn = (command) => {
+    const done = queue.then(() => perform(command));
+    queue = done.catch(() => undefined);
+    return done;
+  };
   for (let number = 1; ; number += 1) {
     const folder = `${folders}/${number}`;
     mkdirSync(folder, { recursive: true, mode: 0o700 });
-    const server = commandServer(perform);
-    if (await takeSocket(server, socketIn(folder))) return { number, folder, release: () => void server.close() };
+    const server = commandServer(inTurn);
+    if (await takeSocket(server, socketIn(folder)))
+      return { number, folder, inTurn, release: () => void server.close() };
   }
 }
 
@@ -159,7 +169,6 @@ function listens(server, path) {
 
 /** @param {(command: Command) => Promise<string>} perform */
 function commandServer(perform) {
-  let queue = Promise.resolve();
   return createServer({ allowHalfOpen: true }, (socket) => {
     let text = '';
     socket.setEncoding('utf8');
@@ -167,7 +176,7 @@ function commandServer(perform) {
     socket.on('data', (chunk) => (text += chunk));
     socket.on('end', () => {
       if (text === '') return socket.end();
-      queue = queue.then(() => answer(text, perform)).then((reply) => void socket.end(JSON.stringify(reply)));
+      void answer(text, perform).then((reply) => void socket.end(JSON.stringify(reply)));
     });
   });
 }
@@ -185,9 +194,9 @@ async function answer(text, perform) {
 }
 
 /**
- * Runs one command on a cluster. The caller handles `reset`, which replaces the cluster.
+ * Runs one command on a cluster. The caller handles the shop's faults, and `reset`, which replaces the cluster.
  * @param {Cluster} cluster
- * @param {{ action: Exclude<Action, 'reset'>, server?: string }} command
+ * @param {{ action: Exclude<Action, 'reset' | 'faults'>, server?: string }} command
  * @returns {Promise<string>} what to print
  */
 export async function actOn(cluster, { action, server }) {

@@ -1,7 +1,8 @@
 // @ts-check
 /** The assets of a hub whose edge sites store messages and forward them. */
+import { between, newId } from './random.mjs';
 
-/** @typedef {import('./assets.mjs').DemoStream} DemoStream */
+/** @typedef {import('./tables.mjs').DemoStream} DemoStream */
 
 const day = 86_400e9;
 const atHub = { num_replicas: 3, max_age: day, max_bytes: 64 * 1024 * 1024 };
@@ -12,7 +13,7 @@ const at = (name, domain) => ({ name, external: { api: `$JS.${domain}.API` } });
 /**
  * Each site has subjects of its own, because a message reaches every site that listens on its subject. Its readings last
  * for about three minutes without the hub.
- * @type {import('./workload.mjs').Sites}
+ * @type {import('./tables.mjs').Sites}
  */
 const edgeSites = {
   streamsAt: (domain) => [
@@ -23,8 +24,13 @@ const edgeSites = {
     { account: 'app', config: { name: 'SALES', subjects: [`sales.${domain}.>`], max_age: day, num_replicas: 1 } },
   ],
   trafficAt: (domain) => [
-    { account: 'app', subject: `readings.${domain}.temperature`, rate: 8 },
-    { account: 'app', subject: `sales.${domain}.till`, rate: 1 },
+    {
+      account: 'app',
+      subject: `readings.${domain}.temperature`,
+      rate: 8,
+      fields: () => ({ celsius: between(30, 55) / 10 }),
+    },
+    { account: 'app', subject: `sales.${domain}.till`, rate: 1, fields: () => ({ totalCents: between(150, 9000) }) },
   ],
   copiesOf: (domains) => [
     ...domains.map(
@@ -38,12 +44,12 @@ const edgeSites = {
   ],
 };
 
-/** @type {import('./workload.mjs').Workload} */
+/** @type {import('./tables.mjs').Workload} */
 export const edgeWorkload = {
   streams: [{ account: 'orders', config: { name: 'ORDERS', subjects: ['orders.>'], ...atHub } }],
   buckets: { keyValue: [], objects: [] },
   clients: { orders: 'order-service', app: 'head-office' },
-  traffic: [{ account: 'orders', subject: 'orders.new', rate: 2 }],
+  traffic: [{ account: 'orders', subject: 'orders.new', rate: 2, fields: () => ({ orderId: newId('ord') }) }],
   readers: [],
   watchers: [],
   sites: edgeSites,

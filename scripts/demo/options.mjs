@@ -10,7 +10,7 @@ export const startUsage = `npm start -- [--port 4173] [--super | --realistic | -
   --edge           a hub of three servers and two leaf nodes that store and forward, with links that you can cut
   --legacy         also two NATS Streaming systems, to watch and to move to JetStream. Needs Go
   --fresh          discard the data of the previous run, and the service's history
-  --quiet-cluster  no traffic, and no ephemeral consumers
+  --quiet-cluster  no applications, and so no traffic and no ephemeral consumers
   --dev            serve the source with hot reload instead of a build; npm run dev does this`;
 
 export const embedUsage = `npm run example:embed -- [--port 4180] [--static]
@@ -19,6 +19,7 @@ export const embedUsage = `npm run example:embed -- [--port 4180] [--static]
   --static  no service: the frame is static files, and signs in to an operator-mode cluster with NATS user JWTs`;
 
 export const clusterUsage = `npm run cluster -- status | kill n3 | stop n3 | freeze n3 | thaw n3 | start n3 | add n6 | remove n6 | reset
+npm run cluster -- faults | cause slow-worker | mend slow-worker
 
   status   every server with its process, and the meta leader
   kill     SIGKILL: exits at once, unannounced       stop    SIGTERM: graceful shutdown
@@ -28,6 +29,8 @@ export const clusterUsage = `npm run cluster -- status | kill n3 | stop n3 | fre
   remove   stops a server, removes it from the meta group, deletes its data
   reset    recreates all servers with fresh data
   cut      with --edge: closes a leaf node's link to the hub, such as that of leaf1        join    restores it
+  cause    causes a fault of the shop: slow-worker, failing-message or damaged-replica
+  mend     mends that fault                          faults  says which of them are active
   --demo 2 acts on the second demo if two are running
 
 With npm start -- --legacy, kill, stop, freeze, thaw and start also take the NATS Streaming servers, such as stan-1.
@@ -45,8 +48,12 @@ export const actions = /** @type {const} */ ([
   'reset',
   'cut',
   'join',
+  'faults',
 ]);
 /** @typedef {typeof actions[number]} Action */
+
+export const faultNames = /** @type {const} */ (['slow-worker', 'failing-message', 'damaged-replica']);
+/** @typedef {typeof faultNames[number]} FaultName */
 
 /**
  * @typedef {object} StartOptions
@@ -113,7 +120,10 @@ function portOf(text, usage) {
   return port;
 }
 
-/** @typedef {{ action: Action, server?: string }} Command */
+/**
+ * @typedef {{ action: Action, server?: string, fault?: undefined }
+ *   | { action: 'cause' | 'mend', fault: FaultName, server?: undefined }} Command
+ */
 
 /**
  * @param {readonly string[]} words
@@ -131,14 +141,19 @@ export function clusterCommand(words) {
   const refuse = (text) => {
     throw new Error(`${text}\n\n${clusterUsage}`);
   };
+  const demo = values.demo === undefined ? undefined : wholeNumber(values.demo, 1, 99);
+  if (values.demo !== undefined && demo === undefined) return refuse(`--demo needs a number, not ${values.demo}`);
+  if (word === 'cause' || word === 'mend') {
+    const fault = faultNames.find((name) => name === server);
+    if (fault === undefined || rest.length > 0) return refuse(`${word} needs one of: ${faultNames.join(', ')}`);
+    return { command: { action: word, fault }, demo };
+  }
   if (action === undefined) return refuse(`there is no action ${word}`);
-  const wantsServer = action !== 'status' && action !== 'reset';
+  const wantsServer = action !== 'status' && action !== 'reset' && action !== 'faults';
   if (wantsServer && server === undefined)
     return refuse(`${action} needs a server, such as: npm run cluster -- ${action} n3`);
   if (!wantsServer && server !== undefined) return refuse(`${action} is for all servers, not for ${server}`);
   if (rest.length > 0) return refuse(`one server at a time, not ${[server, ...rest].join(' and ')}`);
-  const demo = values.demo === undefined ? undefined : wholeNumber(values.demo, 1, 99);
-  if (values.demo !== undefined && demo === undefined) return refuse(`--demo needs a number, not ${values.demo}`);
   return { command: { action, ...(server === undefined ? {} : { server }) }, demo };
 }
 

@@ -4,6 +4,7 @@
  * whose names differ only in the middle or at the end. The simulated cluster of the page tests has the same names.
  */
 import { createHash, randomBytes } from 'node:crypto';
+import { newId } from './random.mjs';
 
 export const realisticName = 'nats-production-eu-central-1';
 export const realisticServers = [0, 1, 2].map((ordinal) => `${realisticName}-${ordinal}`);
@@ -39,7 +40,7 @@ const subjectOf = (name) => name.toLowerCase().replaceAll('_', '.');
  * @param {string} name
  * @param {Record<string, unknown>} [config]
  * @param {string[]} [consumers]
- * @returns {import('./assets.mjs').DemoStream}
+ * @returns {import('./tables.mjs').DemoStream}
  */
 const stream = (name, config = {}, consumers = []) => ({
   account,
@@ -69,7 +70,7 @@ const streams = [
   stream('PROD_COMMERCE_PAYMENT_SETTLEMENT_EVENTS_V2_DLQ', { num_replicas: 1 }),
 ];
 
-/** @type {import('./workload.mjs').Workload} */
+/** @type {import('./tables.mjs').Workload} */
 export const realisticWorkload = {
   streams,
   buckets: {
@@ -81,6 +82,7 @@ export const realisticWorkload = {
     account: at % 2 === 0 ? 'app' : 'orders',
     subject: `${subjectOf(config.name)}.created`,
     rate: 1 + (at % 3),
+    fields: () => ({ type: 'created', shard: at % 12, orderId: newId('ord') }),
   })),
   readers: shards.flatMap(({ config, consumers = [] }) =>
     consumers.map(({ durable_name: consumer }) => ({ account, stream: config.name, consumer, rate: 8 })),

@@ -61,11 +61,11 @@ export async function setUp({ isDev = false } = {}) {
  */
 export const limitedAccounts = (version) => demoAccounts(version, {}, '{ max_streams: 25, max_consumers: 50 }');
 
-/** @param {import('../cluster/cluster.mjs').Cluster} cluster */
-export function fillStep(cluster) {
+/** @type {typeof import('./scenario.mjs').startScenario} */
+export function scenarioStep(cluster, options) {
   return step(
     'streams',
-    async () => (await import('./fill.mjs')).fillDemo(cluster),
+    async () => (await import('./scenario.mjs')).startScenario(cluster, options),
     ({ streams, consumers }) => `${streams}, with ${consumers} consumers`,
   );
 }

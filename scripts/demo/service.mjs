@@ -1,7 +1,9 @@
 // @ts-check
 import { randomBytes } from 'node:crypto';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { serveCluster } from '../service/for-cluster.mjs';
 import { demoBuild, ensureBuild, serviceBuild } from '../setup/build.mjs';
+import { demoConfig } from './config.mjs';
 import { accountUsersOf, membersOf } from './users.mjs';
 
 /** @typedef {{ pages: string, port: number, program?: string, args?: readonly string[] }} ServiceProgram */
@@ -47,6 +49,9 @@ export class DemoService {
     try {
       // Only once: a program built later might not match the pages.
       const program = await (this.#prepared ??= this.#prepare());
+      const config = `${this.#folder}/config.json`;
+      mkdirSync(this.#folder, { recursive: true, mode: 0o700 });
+      writeFileSync(config, JSON.stringify(demoConfig));
       this.#running = await serveCluster({
         folder: this.#folder,
         urls: membersOf(cluster).map((server) => `nats://127.0.0.1:${server.clientPort}`),
@@ -54,6 +59,7 @@ export class DemoService {
         accounts: accountUsersOf(cluster),
         streaming,
         ...program,
+        args: [...(program.args ?? []), '--config', config],
         code: this.#code,
         wallCode: this.#wallCode,
       });

@@ -2,7 +2,7 @@
 /** The super-cluster's assets: the demo's streams spread over both clusters, plus the streams of leaf nodes. */
 import { behind, demoStreams } from './assets.mjs';
 
-/** @typedef {import('./assets.mjs').DemoStream} DemoStream */
+/** @typedef {import('./tables.mjs').DemoStream} DemoStream */
 
 /** Streams placed by cluster name. The rest go to the cluster of the client that creates them. */
 const placed = /** @type {Record<string, readonly string[]>} */ ({
@@ -47,7 +47,7 @@ export const leafStreams = [
   { account: 'app', config: { name: 'LOGS', subjects: ['edge.logs.>'], ...bounds } },
 ];
 
-/** @type {readonly import('./assets.mjs').Publishing[]} */
+/** @type {readonly import('./tables.mjs').Publishing[]} */
 const leafTraffic = [
   { account: 'app', subject: 'sensors.temperature', rate: 8 },
   { account: 'app', subject: 'edge.logs.door', rate: 1 },
@@ -69,7 +69,7 @@ const mirrorOf = (domain) => ({
   },
 });
 
-/** @type {import('./workload.mjs').Sites} */
+/** @type {import('./tables.mjs').Sites} */
 export const superSites = {
   streamsAt: () => leafStreams,
   trafficAt: () => leafTraffic,

@@ -31,7 +31,7 @@ export class Watcher {
 
   /**
    * @param {import('nats.ws').NatsConnection} connection
-   * @param {typeof import('./assets.mjs').demoWatchers[number]} wanted
+   * @param {import('./tables.mjs').Watching} wanted
    */
   constructor(connection, wanted) {
     this.#connection = connection;

@@ -6,26 +6,8 @@ import { realisticName, realisticWorkload } from './realistic.mjs';
 import { superSites, superStreams } from './super-assets.mjs';
 
 /**
- * @typedef {object} Workload what a demo's cluster holds, and what its applications do
- * @property {typeof demoStreams} streams
- * @property {typeof demoBuckets} buckets
- * @property {Record<'orders' | 'app', string>} clients the names of the applications
- * @property {typeof demoTraffic} traffic
- * @property {typeof demoReaders} readers
- * @property {typeof demoWatchers} watchers
- * @property {Sites} [sites] if it has leaf nodes
- */
-
-/**
- * @typedef {object} Sites what the leaf nodes hold and publish, by their domains, and what the hub copies from them
- * @property {(domain: string) => typeof demoStreams} streamsAt
- * @property {(domain: string) => typeof demoTraffic} trafficAt
- * @property {(domains: readonly string[]) => typeof demoStreams} copiesOf
- */
-
-/**
  * @param {import('../cluster/cluster.mjs').Cluster} cluster
- * @returns {Workload}
+ * @returns {import('./tables.mjs').Workload}
  */
 export function workloadOf({ clusterName, clusters }) {
   if (clusterName === realisticName) return realisticWorkload;

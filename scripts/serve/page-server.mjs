@@ -6,9 +6,9 @@ import { streamingOrigins, streamingSetting } from '../../src/domain/session/ins
 import { securityHeaders } from '../../src/service/http/headers.mjs';
 import { end, targetOf } from '../../src/service/http/respond.mjs';
 import { readBuild, sendFile } from '../../src/service/http/static-files.mjs';
-import { demoLogins } from './demo-logins.mjs';
+import { demoPaths, demoRequests } from './demo-requests.mjs';
 
-/** @typedef {import('./demo-logins.mjs').Demo} Demo */
+/** @typedef {import('./demo-requests.mjs').Demo} Demo */
 
 /**
  * @typedef {object} PageServerOptions
@@ -16,7 +16,7 @@ import { demoLogins } from './demo-logins.mjs';
  * @property {number} [port] defaults to a free port
  * @property {readonly string[]} wsOrigins what the page may connect to, such as `ws://127.0.0.1:8080`
  * @property {object} [config] served as `config.json`, in place of the folder's
- * @property {Demo} [demo] credentials of a demo cluster, served in exchange for its code
+ * @property {Demo} [demo] the credentials and the panel of a demo cluster, served in exchange for its code
  */
 
 const configPath = '/config.json';
@@ -45,7 +45,7 @@ function originsIn(config) {
  */
 export async function servePages(options) {
   let wsOrigins = options.wsOrigins;
-  const answerDemo = options.demo === undefined ? undefined : demoLogins(options.demo);
+  const answerDemo = options.demo === undefined ? undefined : demoRequests(options.demo);
   const files = readBuild(options.root);
   const setConfig = (/** @type {object} */ config) => void files.set(configPath, Buffer.from(JSON.stringify(config)));
   if (options.config !== undefined) setConfig(options.config);
@@ -72,11 +72,12 @@ export async function servePages(options) {
 
     if (!origins.includes(request.headers.host ?? '')) return end(response, 421, 'This server only serves 127.0.0.1.');
     if (path === undefined) return end(response, 400, 'Invalid URL.');
-    if (path === '/demo/credentials' && answerDemo !== undefined) {
+    if (demoPaths.includes(path) && answerDemo !== undefined) {
       return answerDemo(
         request,
         response,
         origins.map((host) => `http://${host}`),
+        path,
       );
     }
     // On loopback, compression costs more time than it saves.

@@ -1,0 +1,130 @@
+// @ts-check
+/** The way of an order through the account ORDERS: it is placed, invoiced, charged, packed and shipped. */
+import { randomBytes } from 'node:crypto';
+import { fullPace, publishJson } from '../applications.mjs';
+import { between, newId, oneOf } from '../random.mjs';
+import { products } from './products.mjs';
+
+/** @typedef {import('nats.ws').NatsConnection} NatsConnection */
+/** @typedef {import('nats.ws').JsMsg} JsMsg */
+/** @typedef {ReturnType<typeof newOrder>} Order */
+
+export const newCustomerId = () => `cus_${between(10_000, 10_999)}`;
+
+export function newOrder() {
+  const items = Array.from({ length: between(1, 3) }, () => {
+    const { sku, priceCents } = oneOf(products);
+    return { sku, quantity: between(1, 4), priceCents };
+  });
+  return {
+    orderId: newId('ord'),
+    customerId: newCustomerId(),
+    country: oneOf(['de', 'de', 'fr', 'nl', 'es', 'pl']),
+    items,
+    totalCents: items.reduce((sum, { quantity, priceCents }) => sum + quantity * priceCents, 0),
+    currency: 'EUR',
+    paymentMethod: oneOf(['card', 'card', 'wallet', 'transfer']),
+  };
+}
+
+/**
+ * The id lets the stream discard what a worker publishes again after a redelivery. The messages of one order share a
+ * trace.
+ * @param {NatsConnection} connection
+ * @param {string} subject
+ * @param {{ orderId: string } & Record<string, unknown>} body
+ * @param {JsMsg} [cause]
+ */
+export function announce(connection, subject, body, cause) {
+  const hex = (/** @type {number} */ bytes) => randomBytes(bytes).toString('hex');
+  const trace = cause?.headers?.get('traceparent').split('-')[1] ?? hex(16);
+  const fields = { 'Nats-Msg-Id': `${body.orderId}:${subject}`, traceparent: `00-${trace}-${hex(8)}-01` };
+  return publishJson(connection, subject, { ...body, at: new Date() }, fields);
+}
+
+/**
+ * A message that someone has published by hand need not be an order. A worker acknowledges it and does nothing else.
+ * @param {(order: Order, message: JsMsg, connection: NatsConnection) => unknown} handle
+ * @returns {NonNullable<import('../applications.mjs').Worker['handle']>}
+ */
+const withOrder = (handle) => (message, connection) => {
+  const order = readOrder(message);
+  return order && handle(order, message, connection);
+};
+
+/** @param {JsMsg} message @returns {Order | undefined} */
+function readOrder(message) {
+  try {
+    const order = /** @type {Order} */ (message.json());
+    const tokens = [order.orderId, order.country, order.paymentMethod, ...order.items.map(({ sku }) => sku)];
+    return tokens.every((token) => typeof token === 'string' && /^[\w-]+$/.test(token)) ? order : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+const invoice = withOrder((order, message, connection) =>
+  announce(connection, `payments.charge.${order.paymentMethod}`, order, message),
+);
+
+const pack = withOrder(async (order, message, connection) => {
+  const { orderId, items } = order;
+  const carrier = oneOf(['post', 'courier', 'locker']);
+  await Promise.all([
+    ...items.map(({ sku, quantity }) =>
+      announce(connection, `inventory.picked.${sku}`, { orderId, sku, quantity }, message),
+    ),
+    announce(connection, `shipments.packed.${carrier}`, { ...order, carrier, parcelId: newId('par') }, message),
+  ]);
+});
+
+const handOver = withOrder((order, message, connection) =>
+  announce(connection, `orders.shipped.${order.country}`, order, message),
+);
+
+/**
+ * @param {import('./troubles.mjs').Troubles} troubles
+ * @returns {import('../applications.mjs').Application[]}
+ */
+export function orderApplications(troubles) {
+  const account = 'orders';
+  const place = (/** @type {NatsConnection} */ connection) => {
+    const order = newOrder();
+    return announce(connection, `orders.placed.${order.country}`, order);
+  };
+  const charge = withOrder(async (order, message, connection) => {
+    if (!Number.isInteger(order.totalCents)) return troubles.rejectPayment(message);
+    troubles.notePayment();
+    await announce(connection, `orders.paid.${order.country}`, order, message);
+  });
+  const packingPace = () => (troubles.isPackingSlow ? { batch: 1, pauseMs: 4_000 } : fullPace);
+  return [
+    { name: 'checkout-api-1', account, jobs: [{ rate: 2, run: place }] },
+    { name: 'checkout-api-2', account, jobs: [{ rate: 1, run: place }] },
+    { name: 'invoice-service', account, workers: [{ stream: 'ORDERS', consumer: 'invoicing', handle: invoice }] },
+    { name: 'payment-service', account, workers: [{ stream: 'PAYMENTS', consumer: 'charging', handle: charge }] },
+    {
+      name: 'warehouse',
+      account,
+      workers: [
+        { stream: 'ORDERS', consumer: 'packing', handle: pack, pace: packingPace },
+        { stream: 'INVENTORY', consumer: 'restocking' },
+      ],
+    },
+    {
+      name: 'shipping-service',
+      account,
+      workers: [
+        { stream: 'SHIPMENTS', consumer: 'handover', handle: handOver },
+        { stream: 'SHIPMENTS', consumer: 'tracking' },
+      ],
+    },
+    {
+      name: 'report-builder',
+      account,
+      workers: [
+        { stream: 'ORDERS_REPORTING', consumer: 'sales-report', pace: () => ({ batch: 900, pauseMs: 10_000 }) },
+      ],
+    },
+  ];
+}
