@@ -1,12 +1,12 @@
 // @ts-check
 /**
  * Checks the production build against its size budgets and verifies that read-only entry points contain no mutating
- * code. A document's imports are traced through Vite's manifest, a worker's through its import statements.
+ * code, and that nothing of the demo is released. A document's imports are traced through Vite's manifest, a worker's through its import statements.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { changingSubject } from './changing-subject.mjs';
-import { productionBuild } from './setup/build.mjs';
+import { demoBuild, productionBuild, serviceBuild } from './setup/build.mjs';
 
 const dist = productionBuild.directory;
 
@@ -16,8 +16,8 @@ const budgets = { firstPage: 244, engine: 426, sdk: 4.2 };
 /** @type {Map<string, string>} */
 const texts = new Map();
 const problems = [];
-if (!existsSync(`${dist}/.vite/manifest.json`)) {
-  console.error('dist/ has no build: run `npm run build` first');
+if (![productionBuild, demoBuild, serviceBuild].every(({ directory }) => existsSync(directory))) {
+  console.error('a build is missing: `npm test` makes all three, and then runs this check');
   process.exit(1);
 }
 /** @type {Record<string, { file: string, name?: string, imports?: string[], dynamicImports?: string[], css?: string[] }>} */
@@ -38,8 +38,18 @@ for (const key of Object.keys(manifest).filter((name) => name.endsWith('.html') 
   const holds = closure(key, false).files.some((file) => read(file).includes('recharts'));
   if (holds !== (key === chart)) problems.push(`${key} ${holds ? 'loads' : 'does not load'} recharts`);
 }
-for (const file of assets.filter((name) => name.endsWith('.js'))) {
-  if (read(`assets/${file}`).includes('demo/credentials')) problems.push(`assets/${file} contains the demo's sign-in`);
+const onlyInDemo = {
+  "the demo's sign-in": 'demo/credentials',
+  "the requests of the demo's panel": 'demo/panel',
+  "the demo's panel": 'demo-button',
+  "the English messages of the demo's panel": 'Restore its speed',
+  "the Chinese messages of the demo's panel": '恢复其速度',
+};
+const [demoCode, ...releasedCode] = [demoBuild, productionBuild, serviceBuild].map(scriptsOf);
+for (const [what, mark] of Object.entries(onlyInDemo)) {
+  if (!demoCode?.some(({ text }) => text.includes(mark)))
+    problems.push(`the search for ${what} is broken: it finds nothing in the demo's build`);
+  for (const { file, text } of releasedCode.flat()) if (text.includes(mark)) problems.push(`${file} contains ${what}`);
 }
 // A frame loads this one chunk only if its host asks for a scope beyond `read`.
 const writing = manifest['embed.html']?.dynamicImports?.find((key) => manifest[key]?.name === 'flows');
@@ -93,6 +103,13 @@ function closure(entry, lazy, except) {
     files: chunks.map((chunk) => chunk.file).filter((file) => file.endsWith('.js')),
     styles: [...new Set(chunks.flatMap((chunk) => chunk.css ?? []))],
   };
+}
+
+/** @param {import('./setup/build.mjs').BuildVariant} build */
+function scriptsOf({ directory }) {
+  return readdirSync(directory, { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.js'))
+    .map((name) => ({ file: `${directory}/${name}`, text: readFileSync(`${directory}/${name}`, 'utf8') }));
 }
 
 /** A screen that a route shows. @param {string} key */

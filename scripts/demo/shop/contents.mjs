@@ -23,6 +23,7 @@ export function stockShop(cluster) {
   const servers = cluster.servers.filter((server) => server.cluster === cluster.clusters[0]);
   return withAccount(cluster, servers, 'app', async (connection, manager) => {
     const { views } = connection.jetstream({ timeout: 2_000 });
+    /** How each is created, by the name of its stream. @type {Record<string, () => Promise<unknown>>} */
     const buckets = {
       KV_settings: async () => {
         const bucket = await views.kv('settings', { replicas: 3, history: 5 });
@@ -37,9 +38,7 @@ export function stockShop(cluster) {
     };
     const there = await names(connection, 'STREAM.NAMES');
     const missing = Object.entries(buckets).filter(([stream]) => !there.has(stream));
-    await Promise.all(
-      missing.map(([stream, create]) => askUntilAnswered(`${stream} is created`, async () => void (await create()))),
-    );
+    await Promise.all(missing.map(([stream, create]) => askUntilAnswered(`${stream} is created`, create)));
 
     const { state } = await askUntilAnswered('CATALOG responds', () => manager.streams.info('CATALOG'));
     for (const product of state.last_seq === 0 ? products : []) {

@@ -1,3 +1,4 @@
+import type { ReactNode } from 'react';
 import { useEngine } from '../../state/engine/engine-context';
 import { useConnect } from '../../state/sign-in/use-connect';
 import { Button } from '../../ui/button';
@@ -11,10 +12,12 @@ export interface DemoOfferProps {
   readonly cluster: DemoCluster;
   readonly offersAdmin: boolean;
   readonly onRole: (role: DemoRole) => void;
+  /** Shown after a failed sign-in, because the panel can start servers that it has killed. */
+  readonly panelButton: ReactNode;
 }
 
 /** One-click sign-in to the demo cluster that was started with this page. */
-export function DemoOffer({ cluster, offersAdmin, onRole }: DemoOfferProps) {
+export function DemoOffer({ cluster, offersAdmin, onRole, panelButton }: DemoOfferProps) {
   const { t } = useTranslation();
   const { attempt, connect } = useConnect();
   const engine = useEngine();
@@ -25,7 +28,10 @@ export function DemoOffer({ cluster, offersAdmin, onRole }: DemoOfferProps) {
   };
   const refused = attempt.kind === 'connecting' ? { refused: t('connect:connecting') } : {};
   return (
-    <Panel title={t('connect:demo.title', { name: cluster.name })}>
+    <Panel
+      title={t('connect:demo.title', { name: cluster.name })}
+      right={attempt.kind === 'failed' ? panelButton : undefined}
+    >
       <p className="text-text-2">{t('connect:demo.body')}</p>
       <div className="mt-3 flex flex-wrap gap-2">
         {offersAdmin && (

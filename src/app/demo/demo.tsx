@@ -5,6 +5,7 @@ import { tabStorage } from '../../lib/storage';
 import type { WantedUser } from '../../pages/connect/connect-page';
 import type { EngineClient } from '../../state/engine/engine-client';
 import { DemoFailed, DemoOffer } from './demo-offer';
+import { postToDemo } from './demo-post';
 import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
 
 const loginSchema = v.object({ user: v.string(), password: v.string(), inboxPrefix: v.optional(v.string()) });
@@ -17,6 +18,7 @@ const offerSchema = v.object({
   }),
   accounts: v.optional(v.array(loginSchema), []),
   streaming: v.optional(v.array(v.object({ ...streamingEntry.entries, login: loginSchema })), []),
+  hasPanel: v.optional(v.boolean(), false),
 });
 export type DemoCluster = v.InferOutput<typeof offerSchema>;
 
@@ -40,7 +42,9 @@ export async function prepareDemo(client: EngineClient, user: WantedUser = 'syst
   const onRole = (role: DemoRole) => {
     tabStorage.set(roleKey, role);
   };
-  return <DemoOffer cluster={cluster} offersAdmin={user === 'system'} onRole={onRole} />;
+  const hasPanel = cluster.hasPanel && user === 'system';
+  const panelButton = hasPanel ? (await import('./panel/demo-button')).installDemoButton(code) : null;
+  return <DemoOffer cluster={cluster} offersAdmin={user === 'system'} onRole={onRole} panelButton={panelButton} />;
 }
 
 async function signInAgain(client: EngineClient, cluster: DemoCluster, role: DemoRole) {
@@ -73,12 +77,7 @@ function codeInAddress(): string | null {
 
 async function fetchDemoCredentials(code: string): Promise<DemoCluster | string> {
   try {
-    const reply = await fetch('demo/credentials', {
-      method: 'POST',
-      headers: { 'Content-Type': 'application/json' },
-      body: JSON.stringify({ code }),
-      cache: 'no-store',
-    });
+    const reply = await postToDemo('demo/credentials', { code });
     if (!reply.ok) return `HTTP ${String(reply.status)}`;
     return v.parse(offerSchema, await reply.json());
   } catch (reason) {

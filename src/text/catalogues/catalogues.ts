@@ -1,3 +1,4 @@
+import { demoMessages } from './demo-messages';
 import { embedMessages } from './embed-messages';
 import { firstMessages } from './first-messages';
 import { pageMessages } from './page-messages';
@@ -11,4 +12,5 @@ export const english = {
   ...wizardMessages,
   ...embedMessages,
   ...streamingMessages,
+  ...demoMessages.en,
 };

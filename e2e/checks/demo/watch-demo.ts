@@ -1,0 +1,38 @@
+import '../../../src/testing/engine/websocket';
+import { expect } from '@playwright/test';
+import type { Login } from '../../../scripts/cluster/accounts.mjs';
+import type { Incident } from '../../../src/domain/cluster/diagnosis/incident';
+import { readConfig } from '../../../src/domain/session/installation/config';
+import { startTestPage } from '../../../src/testing/engine/test-page';
+import { addressAfter } from '../../support/demo';
+
+/** Connects an engine to a running demo with the credentials and the thresholds that the demo gives its page. */
+export async function watchDemo(output: string) {
+  const { origin, hash } = new URL(addressAfter('Conclave is ready', output));
+  const reply = await fetch(`${origin}/demo/credentials`, {
+    method: 'POST',
+    headers: { Origin: origin, 'Content-Type': 'application/json' },
+    body: JSON.stringify({ code: hash.replace('#demo=', '') }),
+  });
+  const { urls, logins } = (await reply.json()) as { urls: string[]; logins: { admin: Login } };
+  const { config } = readConfig(new Uint8Array(await (await fetch(`${origin}/config.json`)).arrayBuffer()));
+  const engine = startTestPage();
+  const connected = await engine.call('connect', {
+    urls,
+    credentials: { kind: 'password', ...logins.admin },
+    inboxPrefix: null,
+    accountPrefix: config.accountPrefix,
+    thresholds: config.thresholds,
+  });
+  expect(connected).toMatchObject({ ok: true });
+  const incidents = engine.watch('incidents');
+  await incidents.until(() => true, 'the rules');
+  /** Every P1 to P3 that has been listed so far. */
+  const everRaised = () => {
+    const all = incidents.patches.flatMap(({ rows }) => rows.map(({ row }) => row as Incident));
+    return [...new Set(all.filter(isProblem).map(({ id }) => id))];
+  };
+  return { engine, incidents, everRaised };
+}
+
+export const isProblem = ({ severity, phase }: Incident) => severity !== 'advice' && phase !== 'resolved';

@@ -1,0 +1,45 @@
+import { useState } from 'react';
+import { demoMessages } from '../../../text/catalogues/demo-messages';
+import { Button } from '../../../ui/button';
+import { useTranslation } from '../../../ui/translate';
+import { addMessages } from '../../i18n/start';
+import { topBarExtra } from '../../shell/top-bar-extra';
+import { DemoControl, useDemo } from './demo-control';
+import { DemoPanel, type DemoTab } from './demo-panel';
+
+/** Puts the button that opens the panel into the top bar, and returns it for other places. */
+export function installDemoButton(code: string) {
+  addMessages('en', demoMessages.en);
+  addMessages('zh-CN', demoMessages['zh-CN']);
+  const control = new DemoControl(code);
+  void control.follow();
+  const button = <DemoButton control={control} />;
+  topBarExtra.setState({ control: button });
+  return button;
+}
+
+function DemoButton({ control }: { readonly control: DemoControl }) {
+  const { t } = useTranslation();
+  const { state } = useDemo(control);
+  const [isOpen, setOpen] = useState(false);
+  const [chosen, setChosen] = useState<DemoTab | null>(null);
+  const count =
+    typeof state === 'string'
+      ? 0
+      : state.servers.filter((server) => server.state !== 'running').length +
+        state.faults.filter(({ isActive }) => isActive).length;
+  const open = () => {
+    setChosen(chosen ?? (count > 0 ? 'faults' : 'tour'));
+    setOpen(true);
+  };
+  return (
+    <>
+      <Button look="primary" size="small" aria-haspopup="dialog" data-testid="demo-button" onClick={open}>
+        {count === 0 ? t('demo:title') : t('demo:withFaults', { count })}
+      </Button>
+      {isOpen && (
+        <DemoPanel control={control} tab={chosen ?? 'tour'} onTab={setChosen} onClose={() => setOpen(false)} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,31 @@
+import { paths } from '../../../text/paths';
+import { useTranslation } from '../../../ui/translate';
+import { PageLink } from './parts';
+
+const steps = [
+  ['meta', paths.meta],
+  ['placement', paths.placement],
+  ['lag', paths.lag],
+  ['stepDown', paths.meta],
+  ['create', paths.createStream],
+  ['replace', paths.servers],
+] as const;
+
+/** What to try first. */
+export function Tour() {
+  const { t } = useTranslation();
+  return (
+    <>
+      <p className="text-text-2">{t('demo:tour.lead')}</p>
+      <ol className="flex list-decimal flex-col gap-4 pl-5">
+        {steps.map(([step, to]) => (
+          <li key={step}>
+            <h3 className="type-strong">{t(`demo:tour.${step}.title`)}</h3>
+            <p className="text-text-2">{t(`demo:tour.${step}.body`)}</p>
+            <PageLink to={to} label={t(`demo:tour.${step}.link`)} />
+          </li>
+        ))}
+      </ol>
+    </>
+  );
+}
