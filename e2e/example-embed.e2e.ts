@@ -50,7 +50,7 @@ async function followLinksBothWays(page: Page) {
   await hostLink(page, 'Streams').click();
   await expect(frame.getByRole('link', { name: 'PAYMENTS', exact: true })).toBeVisible();
   // A stream of the account APP.
-  await expect(frame.getByText('CLICKS')).toHaveCount(0);
+  await expect(frame.getByText('CATALOG')).toHaveCount(0);
   await frame.getByRole('link', { name: 'PAYMENTS', exact: true }).click();
   await expect(page).toHaveURL(/\/jetstream\/streams\/\w+\/PAYMENTS$/);
   await page.goBack();

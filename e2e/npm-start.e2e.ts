@@ -1,83 +1,58 @@
-import { spawn, type ChildProcess } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { endLeftOvers } from '../scripts/cluster/guardian.mjs';
 import { askDemo } from '../scripts/demo/control.mjs';
-import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../scripts/nats-server/lines.mjs';
-import { root } from '../scripts/setup/run.mjs';
+import { expectCleanInBothThemes } from './support/axe';
 import { goTo } from './support/console';
-import { expect, test } from './support/test';
-
-let demos: string;
-let demo: ChildProcess;
-let ended: Promise<unknown>;
-
-test.beforeEach(() => {
-  demos = mkdtempSync(join(tmpdir(), 'conclave-demos-'));
-});
-test.afterEach(async () => {
-  demo.kill();
-  await ended;
-  await endLeftOvers(join(demos, '1/cluster'));
-  rmSync(demos, { recursive: true, force: true });
-});
-
-/** Runs what `npm start` runs, and resolves with all that it has printed once it is ready. */
-async function start(): Promise<string> {
-  const { path } = await ensureNatsServer({ line: newestLine });
-  const env = { ...process.env, CONCLAVE_DEMOS: demos, NATS_SERVER: path };
-  demo = spawn(process.execPath, ['scripts/start.mjs', '--port', '0', '--quiet-cluster'], { cwd: root, env });
-  ended = once(demo, 'exit');
-  let output = '';
-  return new Promise((resolve, reject) => {
-    const take = (chunk: Buffer) => {
-      output += chunk.toString();
-      if (/^Conclave is ready: \S+\n/m.test(output)) resolve(output);
-    };
-    demo.stdout?.on('data', take);
-    demo.stderr?.on('data', take);
-    demo.once('close', () => reject(new Error(`the demo exited:\n${output}`)));
-  });
-}
-
-const addressAfter = (label: string, output: string) => new RegExp(`^${label}: (\\S+)$`, 'm').exec(output)?.[1] ?? '';
-
-const overviewOf = (page: Page) => page.getByTestId('overview-sentence');
+import { addressAfter, openDemo, openPanel, test, verdictOf } from './support/demo';
+import { expect } from './support/test';
 
 const expectLiveWall = (page: Page) => expect(page.getByTestId('wall')).toHaveAttribute('data-liveness', 'live');
 
 /** Keys and objects can be read only as a user of their account. */
 async function expectAccountScreens(page: Page) {
   await goTo(page, 'kv/APP/settings');
-  await page.getByTestId('key-row').filter({ hasText: 'theme' }).waitFor();
+  await page.getByTestId('key-row').filter({ hasText: 'checkout.currency' }).waitFor();
   await goTo(page, 'objects/APP/reports');
-  await page.getByTestId('object-row').filter({ hasText: 'summary.txt' }).waitFor();
+  await page.getByTestId('object-row').filter({ hasText: 'price-list.csv' }).waitFor();
   await goTo(page, 'streams/ORDERS/ORDERS/publish');
-  await page.getByLabel('Subject', { exact: true }).fill('orders.all.eu');
+  await page.getByLabel('Subject', { exact: true }).fill('orders.placed.de');
   await expect(page.getByTestId('publish-send')).not.toHaveAttribute('aria-disabled', 'true');
 }
 
-test('the addresses open the console and the wall, and a killed demo leaves no service', async ({ page }) => {
-  const output = await start();
-  expect(output).toMatch(/\nWall: \S+\nService: \S+\nConclave is ready: \S+\n$/);
-  await page.goto(addressAfter('Conclave is ready', output));
-  await page.getByRole('button', { name: 'Open as administrator' }).click();
-  await overviewOf(page).waitFor();
+/** The panel and `npm run cluster` act on the same servers. */
+async function expectPanelShowsRealState(page: Page, demos: string) {
+  await askDemo(1, { action: 'kill', server: 'n2' }, demos);
+  await expect(page.getByTestId('demo-button')).toHaveAccessibleName('Demo: 1 active fault');
+  const panel = await openPanel(page, 'Faults');
+  const card = panel.getByRole('region', { name: 'Kill a server' });
+  await expect(card.getByRole('status')).toHaveText('Active');
+  await expectCleanInBothThemes(page, 'the demo’s panel');
+  await card.getByRole('button', { name: 'Start n2' }).press('Enter');
+  await expect(card.getByRole('status')).toHaveText('Not active', { timeout: 60_000 });
+  expect((await askDemo(1, { action: 'status' }, demos)).text).toMatch(/^n2 +C1 +running/m);
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('demo-button')).toBeFocused();
+}
+
+test('the addresses open the console and the wall, and a killed demo leaves no service', async ({ demo, page }) => {
+  const output = await demo.start('--quiet-cluster');
+  expect(output.match(/^.*http:/gm)).toEqual(['Conclave is ready: http:', 'Wall: http:', 'Service: http:']);
+  await openDemo(page, output);
   await expectAccountScreens(page);
 
   const service = addressAfter('Service', output);
   await page.goto(service);
-  await overviewOf(page).waitFor();
+  await verdictOf(page).waitFor();
   await expectAccountScreens(page);
 
   await page.goto(addressAfter('Wall', output));
   await expectLiveWall(page);
 
-  demo.kill('SIGKILL');
+  await openDemo(page, output);
+  await expectPanelShowsRealState(page, demo.folder);
+
+  await demo.stop('SIGKILL');
   const isGone = () =>
     fetch(service).then(
       () => false,
@@ -85,21 +60,21 @@ test('the addresses open the console and the wall, and a killed demo leaves no s
     );
   await expect.poll(isGone).toBe(true);
   // The service releases its state last.
-  await expect.poll(() => existsSync(join(demos, '1/cluster-service/state/conclave.lock'))).toBe(false);
+  await expect.poll(() => existsSync(join(demo.folder, '1/cluster-service/state/conclave.lock'))).toBe(false);
 });
 
 test(
   'the service’s addresses stay valid after a reset, for open pages and new browsers',
   { tag: '@verify' },
-  async ({ page, browser }) => {
-    const output = await start();
+  async ({ demo, page, browser }) => {
+    const output = await demo.start('--quiet-cluster');
     const [service, wall] = [addressAfter('Service', output), addressAfter('Wall', output)];
     const kiosk = await browser.newPage();
     await kiosk.goto(wall);
     await expectLiveWall(kiosk);
     await page.goto(service);
-    await overviewOf(page).waitFor();
-    const { text } = await askDemo(1, { action: 'reset' }, demos);
+    await verdictOf(page).waitFor();
+    const { text } = await askDemo(1, { action: 'reset' }, demo.folder);
     expect(addressAfter('Service', text)).toBe(service);
     expect(addressAfter('Wall', text)).toBe(wall);
     await expectAccountScreens(page);
@@ -110,18 +85,16 @@ test(
     await other.goto(wall);
     await expectLiveWall(other);
     await other.goto(service);
-    await overviewOf(other).waitFor();
+    await verdictOf(other).waitFor();
     await other.close();
   },
 );
 
-test('the demo runs without a service that cannot start, and says why', { tag: '@verify' }, async ({ page }) => {
-  mkdirSync(join(demos, '1/cluster-service'), { recursive: true });
-  writeFileSync(join(demos, '1/cluster-service/state'), 'not a folder');
-  const output = await start();
+test('the demo runs without a service that cannot start, and says why', { tag: '@verify' }, async ({ demo, page }) => {
+  mkdirSync(join(demo.folder, '1/cluster-service'), { recursive: true });
+  writeFileSync(join(demo.folder, '1/cluster-service/state'), 'not a folder');
+  const output = await demo.start('--quiet-cluster');
   expect(output).toMatch(/^The demo runs without the service\.[^]*cluster-service\/state/m);
   expect(output).not.toContain('Service: ');
-  await page.goto(addressAfter('Conclave is ready', output));
-  await page.getByRole('button', { name: 'Open as administrator' }).click();
-  await overviewOf(page).waitFor();
+  await openDemo(page, output);
 });

@@ -57,11 +57,12 @@ async function startDemo(options) {
   let cluster;
   /** @type {import('./demo/streaming.mjs').DemoStreaming | undefined} */
   let streaming;
-  /** @type {import('./demo/scenario.mjs').Scenario} */
+  /** @type {import('./demo/scenario.mjs').Scenario | undefined} */
   let scenario;
+  const faults = () => scenario?.faults ?? {};
   /** @type {Set<string>} */
   const removed = new Set();
-  const state = () => panelState(cluster.servers, scenario.faults, removed);
+  const state = () => panelState(cluster.servers, faults(), removed);
   const panel = async (/** @type {unknown} */ asked) => {
     if (asked === undefined) return state();
     const command = offeredCommand(state(), asked);
@@ -91,15 +92,17 @@ async function startDemo(options) {
   const hasShop = topology === 'one' || topology === 'super';
   const shopMark = `${data}/shop`;
   const isEarlierData = hasShop && existsSync(stateFile(data)) && !existsSync(shopMark);
-  const markData = () => hasShop && writeFileSync(shopMark, '');
   cluster = await step('servers', open, (started) => describeServers(started.servers));
   atEnd(() => cluster.dispose());
   pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
 
-  if (isEarlierData) await earlierDataStep(cluster);
-  markData();
-  scenario = await scenarioStep(cluster, options);
-  atEnd(() => scenario.stop());
+  const fill = () => {
+    if (hasShop) writeFileSync(shopMark, '');
+    return scenarioStep(cluster, options);
+  };
+  const inTheWay = isEarlierData ? await earlierDataStep(cluster) : [];
+  if (inTheWay.length === 0) scenario = await fill();
+  atEnd(() => scenario?.stop());
   const startStreaming = async () => {
     if (streamingServer === undefined) return [];
     const { DemoStreaming } = await import('./demo/streaming.mjs');
@@ -119,22 +122,21 @@ async function startDemo(options) {
 
   const reset = async () => {
     await service.stop();
-    await scenario.stop();
+    await scenario?.stop();
     await cluster.dispose();
     await streaming?.stop();
     [data, streamingData].forEach(discard);
     cluster = await open();
     pages.setWsOrigins(cluster.servers.map((server) => server.wsUrl));
     removed.clear();
-    markData();
-    scenario = await scenarioStep(cluster, options);
+    scenario = await fill();
     await startStreaming();
     return `all servers were recreated; sign in again on the demo's page\n${await startService()}`;
   };
   perform = async ({ action, server, fault }) => {
     if (action === 'reset') return reset();
-    if (fault !== undefined) await switchFault(scenario.faults, action, fault);
-    if (fault !== undefined || action === 'faults') return describeFaults(scenario.faults);
+    if (fault !== undefined) await switchFault(faults(), action, fault);
+    if (fault !== undefined || action === 'faults') return describeFaults(faults());
     if (server !== undefined && streaming?.has(server)) {
       await streaming.act(action, server);
       return streaming.status();
@@ -157,7 +159,10 @@ function earlierDataStep(cluster) {
   return step(
     'data of an earlier demo',
     async () => (await import('./demo/shop/earlier-data.mjs')).adoptEarlierData(cluster),
-    () => 'its streams stay beside those of the shop; --fresh discards them',
+    (inTheWay) =>
+      inTheWay.length === 0
+        ? 'its streams stay beside those of the shop; --fresh discards them'
+        : `the shop stays closed, because it needs a name or a subject of ${inTheWay.join(', ')}; delete that, or use --fresh`,
   );
 }
 

@@ -148,10 +148,13 @@ async function create(connection, manager, { config, consumers = [] }, there) {
  * that asset's leader instead, and right after a start there may be none, so the request is dropped without an error.
  * @param {import('nats.ws').NatsConnection} connection
  * @param {string} request `STREAM.NAMES` or `CONSUMER.NAMES.<stream>`
+ * @param {{ subject?: string }} [filter]
  * @returns {Promise<Set<string>>}
  */
-export async function names(connection, request) {
-  const message = await askUntilAnswered(request, () => connection.request(`$JS.API.${request}`, '{}', { timeout }));
+export async function names(connection, request, filter = {}) {
+  const message = await askUntilAnswered(request, () =>
+    connection.request(`$JS.API.${request}`, JSON.stringify(filter), { timeout }),
+  );
   const reply = /** @type {any} */ (message.json());
   return new Set(reply.streams ?? reply.consumers ?? []);
 }

@@ -54,12 +54,23 @@ describe('npm run cluster', () => {
     });
   });
 
+  test('causes, mends and lists the faults of the shop', () => {
+    expect(clusterCommand(['cause', 'slow-worker'])).toEqual({ command: { action: 'cause', fault: 'slow-worker' } });
+    expect(clusterCommand(['mend', 'damaged-replica', '--demo', '2'])).toEqual({
+      command: { action: 'mend', fault: 'damaged-replica' },
+      demo: 2,
+    });
+    expect(clusterCommand(['faults'])).toEqual({ command: { action: 'faults' } });
+  });
+
   test('shows help without arguments', () => {
     expect(clusterCommand([])).toBe('help');
   });
 
   test.each([
     [['smash', 'n3'], 'there is no action smash'],
+    [['cause', 'n3'], 'cause needs one of: slow-worker, failing-message, damaged-replica'],
+    [['mend'], 'mend needs one of'],
     [['kill'], 'kill needs a server, such as: npm run cluster -- kill n3'],
     [['reset', 'n3'], 'reset is for all servers, not for n3'],
     [['stop', 'n1', 'n2'], 'one server at a time, not n1 and n2'],

@@ -6,6 +6,9 @@ import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { servePages } from './page-server.mjs';
 
 const code = 'c0de-c0de';
+const panel = vi.fn((/** @type {unknown} */ command) =>
+  command === 'impossible' ? Promise.reject(new Error('n3 is frozen')) : Promise.resolve({ command }),
+);
 /** @type {Awaited<ReturnType<typeof servePages>>} */
 let pages;
 /** @type {string} */
@@ -26,6 +29,7 @@ beforeAll(async () => {
     config: { embed: { origins: ['https://console.example'] } },
     demo: {
       code,
+      panel,
       credentials: () => ({ name: 'C1', urls: ['ws://127.0.0.1:9'], logins: { admin: { user: 'admin' } } }),
     },
   });
@@ -111,6 +115,33 @@ describe('pages', () => {
   });
 });
 
+describe("the demo's panel", () => {
+  /** @param {object} body @param {Record<string, string>} [headers] */
+  const post = (body, headers, method = 'POST') =>
+    ask('/demo/panel', {
+      method,
+      headers: { 'content-type': 'application/json', origin: pages.url, ...headers },
+      body: JSON.stringify(body),
+    });
+
+  test('takes a command from a same-origin page that knows the code, and says why one has failed', async () => {
+    expect(await post({ code, command: 'possible' })).toMatchObject({ status: 200, body: '{"command":"possible"}' });
+    expect(await post({ code, command: 'impossible' })).toMatchObject({
+      status: 409,
+      body: expect.stringContaining('n3 is frozen'),
+    });
+  });
+
+  test('takes none from another origin, from a form, or by another method', async () => {
+    panel.mockClear();
+    const body = { code, command: 'possible' };
+    expect((await post(body, { origin: 'http://other.example' })).status).toBe(403);
+    expect((await post(body, { 'content-type': 'text/plain' })).status).toBe(415);
+    expect((await post(body, {}, 'PUT')).status).toBe(405);
+    expect(panel).not.toHaveBeenCalled();
+  });
+});
+
 describe("the demo's credentials", () => {
   const json = { 'content-type': 'application/json' };
   const own = () => ({ ...json, origin: pages.url });
@@ -166,7 +197,9 @@ describe("the demo's credentials", () => {
     ).toBe(415);
     for (let attempt = 0; attempt < 20; attempt++) {
       const body = JSON.stringify({ code: attempt % 2 === 0 ? `wrong${attempt}` : attempt });
-      expect((await ask('/demo/credentials', { method: 'POST', headers: own(), body })).status).toBe(403);
+      // The panel has the same guard, and its wrong codes count too.
+      const path = attempt < 10 ? '/demo/credentials' : '/demo/panel';
+      expect((await ask(path, { method: 'POST', headers: own(), body })).status).toBe(403);
     }
     expect(
       (await ask('/demo/credentials', { method: 'POST', headers: own(), body: JSON.stringify({ code }) })).status,

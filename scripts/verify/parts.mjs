@@ -134,6 +134,10 @@ export const parts = {
     ...checks('quiet.check'),
     load: 'busy',
   },
+  demo: {
+    what: 'Each demo stays healthy and level (CONCLAVE_DEMO_MINUTES); the tour, each fault of the panel, and older data',
+    ...checks('checks/demo/'),
+  },
   repairs: {
     what: 'Each repair guide, from broken to healthy, with the messages counted',
     ...onServers('repairs'),

@@ -5,8 +5,9 @@
  */
 import { askUntilAnswered } from '../ask.mjs';
 import { names, withAccount } from '../create-assets.mjs';
-import { orderSubjects } from './streams.mjs';
+import { orderSubjects, shopAssets } from './streams.mjs';
 
+/** @typedef {import('nats.ws').NatsConnection} Connection */
 /** @typedef {import('nats.ws').JetStreamManager} Manager */
 
 /** The consumers of that demo, by account and stream. @type {Record<'orders' | 'app', Record<string, string[]>>} */
@@ -34,35 +35,73 @@ const earlierConsumers = {
 /** What that demo published to its work queues, where it would wait for ever. @type {Record<string, string[]>} */
 const earlierWork = { PAYMENTS: ['payments.card'], JOBS: ['jobs.fast', 'jobs.slow'], EMAILS: ['emails.welcome'] };
 
+/** The shop takes these over, with the limits that they have. */
+const shared = ['ORDERS', 'PAYMENTS', 'SHIPMENTS'];
+const accounts = /** @type {const} */ (['orders', 'app']);
+
 /**
  * Can be repeated, so a start that is interrupted does no harm.
  * @param {import('../../cluster/cluster.mjs').Cluster} cluster
+ * @returns {Promise<string[]>} the user's streams that have a name or a subject which the shop needs
  */
 export async function adoptEarlierData(cluster) {
   await cluster.waitUntilHealthy();
   const members = cluster.servers.filter(({ kind }) => kind === 'member');
-  const domains = [members, ...cluster.servers.filter(({ kind }) => kind === 'leaf').map((leaf) => [leaf])];
-  for (const servers of domains)
-    for (const account of /** @type {const} */ (['orders', 'app']))
-      await withAccount(cluster, servers, account, async (connection, manager) => {
-        const there = await names(connection, 'STREAM.NAMES');
-        for (const [stream, consumers] of Object.entries(earlierConsumers[account])) {
-          if (!there.has(stream)) continue;
-          for (const consumer of consumers)
-            await askUntilAnswered(`${consumer} of ${stream} is deleted`, async () => {
-              const isThere = (await names(connection, `CONSUMER.NAMES.${stream}`)).has(consumer);
-              if (isThere) await manager.consumers.delete(stream, consumer);
-            });
-          for (const filter of earlierWork[stream] ?? [])
-            await askUntilAnswered(`${filter} is purged`, () => manager.streams.purge(stream, { filter }));
-          if (stream === 'ORDERS') await askUntilAnswered('ORDERS takes the orders', () => addOrderSubjects(manager));
-        }
-      });
+  const leafs = cluster.servers.filter(({ kind }) => kind === 'leaf');
+  const inTheWay = [];
+  for (const account of accounts) {
+    for (const servers of [members, ...leafs.map((leaf) => [leaf])])
+      await withAccount(cluster, servers, account, (connection, manager) => retire(connection, manager, account));
+    inTheWay.push(
+      ...(await withAccount(cluster, members, account, (connection) => streamsInTheWay(connection, account))),
+    );
+  }
+  if (inTheWay.length === 0) await withAccount(cluster, members, 'orders', addOrderSubjects);
+  return inTheWay;
 }
 
-/** @param {Manager} manager */
-async function addOrderSubjects(manager) {
-  const { subjects } = (await manager.streams.info('ORDERS')).config;
-  if (subjects.includes('orders.all.>'))
+/**
+ * @param {Connection} connection
+ * @param {Manager} manager
+ * @param {typeof accounts[number]} account
+ */
+async function retire(connection, manager, account) {
+  const there = await names(connection, 'STREAM.NAMES');
+  for (const [stream, consumers] of Object.entries(earlierConsumers[account]).filter(([name]) => there.has(name))) {
+    for (const consumer of consumers)
+      await askUntilAnswered(`${consumer} of ${stream} is deleted`, async () => {
+        const isThere = (await names(connection, `CONSUMER.NAMES.${stream}`)).has(consumer);
+        if (isThere) await manager.consumers.delete(stream, consumer);
+      });
+    for (const filter of earlierWork[stream] ?? [])
+      await askUntilAnswered(`${filter} is purged`, () => manager.streams.purge(stream, { filter }));
+  }
+}
+
+/**
+ * @param {Connection} connection
+ * @param {typeof accounts[number]} account
+ */
+async function streamsInTheWay(connection, account) {
+  const there = await names(connection, 'STREAM.NAMES');
+  const found = [];
+  for (const { config } of shopAssets.streams.filter((stream) => stream.account === account)) {
+    if (there.has(config.name)) found.push(config.name);
+    for (const subject of /** @type {string[]} */ (config['subjects'] ?? []))
+      found.push(...(await names(connection, 'STREAM.NAMES', { subject })));
+  }
+  return [...new Set(found)].filter((name) => !shared.includes(name));
+}
+
+/**
+ * @param {Connection} connection
+ * @param {Manager} manager
+ */
+async function addOrderSubjects(connection, manager) {
+  if (!(await names(connection, 'STREAM.NAMES')).has('ORDERS')) return;
+  await askUntilAnswered('ORDERS takes the orders', async () => {
+    const { subjects } = (await manager.streams.info('ORDERS')).config;
+    if (subjects.includes('orders.>')) return;
     await manager.streams.update('ORDERS', { subjects: [...new Set([...subjects, ...orderSubjects])] });
+  });
 }

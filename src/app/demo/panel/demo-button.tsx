@@ -1,5 +1,7 @@
+import { Zap } from 'lucide-react';
 import { useState } from 'react';
 import { demoMessages } from '../../../text/catalogues/demo-messages';
+import { formatCount } from '../../../text/format';
 import { Button } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
 import { addMessages } from '../../i18n/start';
@@ -35,7 +37,14 @@ function DemoButton({ control }: { readonly control: DemoControl }) {
   return (
     <>
       <Button look="primary" size="small" aria-haspopup="dialog" data-testid="demo-button" onClick={open}>
-        {count === 0 ? t('demo:title') : t('demo:withFaults', { count })}
+        {/* On a phone, the words would take the room of the breadcrumbs. */}
+        <Zap size={14} aria-hidden />
+        <span className="max-sm:sr-only">{count === 0 ? t('demo:open') : t('demo:withFaults', { count })}</span>
+        {count > 0 && (
+          <span aria-hidden className="sm:hidden">
+            {formatCount(count)}
+          </span>
+        )}
       </Button>
       {isOpen && (
         <DemoPanel control={control} tab={chosen ?? 'tour'} onTab={setChosen} onClose={() => setOpen(false)} />

@@ -23,7 +23,7 @@ export function DemoPanel({ control, tab, onTab, onClose }: DemoPanelProps) {
   const ifKnown = (show: (known: DemoState) => ReactNode) => () =>
     typeof state === 'string' ? <Notice tone="unknown" title={t(`demo:link.${state}`)} /> : show(state);
   const tabs = [
-    { id: 'tour', label: t('demo:tab.tour'), content: () => <Tour /> },
+    { id: 'tour', label: t('demo:tab.tour'), content: () => <Tour onServers={() => onTab('servers')} /> },
     {
       id: 'faults',
       label: t('demo:tab.faults'),

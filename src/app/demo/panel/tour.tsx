@@ -1,4 +1,5 @@
 import { paths } from '../../../text/paths';
+import { Button } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
 import { PageLink } from './parts';
 
@@ -8,11 +9,10 @@ const steps = [
   ['lag', paths.lag],
   ['stepDown', paths.meta],
   ['create', paths.createStream],
-  ['replace', paths.servers],
 ] as const;
 
 /** What to try first. */
-export function Tour() {
+export function Tour({ onServers }: { readonly onServers: () => void }) {
   const { t } = useTranslation();
   return (
     <>
@@ -25,6 +25,11 @@ export function Tour() {
             <PageLink to={to} label={t(`demo:tour.${step}.link`)} />
           </li>
         ))}
+        <li>
+          <h3 className="type-strong">{t('demo:tour.replace.title')}</h3>
+          <p className="mb-1 text-text-2">{t('demo:tour.replace.body')}</p>
+          <Button onClick={onServers}>{t('demo:tour.replace.open')}</Button>
+        </li>
       </ol>
     </>
   );

@@ -1,7 +1,8 @@
 export default {
   title: 'Demo',
-  withFaults_one: 'Demo: {{count}} fault',
-  withFaults_other: 'Demo: {{count}} faults',
+  open: 'Demo: tour and faults',
+  withFaults_one: 'Demo: {{count}} active fault',
+  withFaults_other: 'Demo: {{count}} active faults',
   close: 'Close',
   tab: { tour: 'Tour', faults: 'Faults', servers: 'Servers' },
   link: {
@@ -41,7 +42,7 @@ export default {
     replace: {
       title: 'Lose a server and replace it',
       body: 'The Servers tab of this panel leads you through it in four steps. After that, try the Faults tab.',
-      link: 'Open the list of servers',
+      open: 'Show the steps',
     },
   },
   server: {
@@ -63,13 +64,13 @@ export default {
     kill: {
       title: 'Kill a server',
       body: 'The server’s process ends without warning, and the other servers elect new leaders. Within about 10 seconds, the overview reports that the server is not responding and counts the streams that lack a replica.',
-      mending: 'When you start the server again, its replicas catch up and the incident ends within about a minute.',
+      mending: 'When you start the server again, its replicas catch up and the incident ends within about 20 seconds.',
       link: 'Watch the overview',
     },
     freeze: {
       title: 'Freeze a server',
-      body: 'The server keeps its connections open but does nothing, like a host that hangs. Within about 15 seconds, the overview reports it, and the incident gives the evidence that it is frozen.',
-      mending: 'When you thaw the server, its replicas catch up and the incident ends within about a minute.',
+      body: 'The server keeps its connections open but does nothing, like a host that hangs. Within about 10 seconds, the overview reports it, and the incident gives the evidence that it is frozen.',
+      mending: 'When you thaw the server, its replicas catch up and the incident ends within about 20 seconds.',
       link: 'Watch the overview',
     },
     'slow-worker': {

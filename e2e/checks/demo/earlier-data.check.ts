@@ -1,0 +1,58 @@
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { expect } from '@playwright/test';
+import { startCluster } from '../../../scripts/cluster/cluster.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { connectAs } from '../../../scripts/demo/client.mjs';
+import { fillDemo } from '../../../scripts/demo/fill.mjs';
+import { startTraffic } from '../../../scripts/demo/traffic.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { askApp, createStream } from '../../../src/testing/account-api';
+import { approximate } from '../../../src/domain/base/count';
+import { retryingPublishOptions } from '../../../src/testing/new-stream';
+import { test } from '../../support/demo';
+import { watchDemo } from './watch-demo';
+
+/** The demo of version 0.3 had the streams and traffic that the tests still use. A user has added the stream MINE. */
+async function leaveEarlierData(folder: string, subject: string) {
+  const binary = (await ensureNatsServer({ line: newestLine })).path;
+  const cluster = await startCluster({ binary, dir: join(folder, '1/cluster') });
+  try {
+    await fillDemo(cluster);
+    const traffic = await startTraffic(cluster);
+    await createStream(cluster, { name: 'MINE', subjects: [subject], num_replicas: 3 });
+    const connection = await connectAs(cluster, 'app');
+    await connection.jetstream().publish(subject, 'keep this', retryingPublishOptions);
+    await connection.close();
+    const jobs = async () => ((await askApp(cluster, 'STREAM.INFO.JOBS')) as { state: { messages: number } }).state;
+    await waitFor(async () => (await jobs()).messages > 10, { what: 'jobs pile up', intervalMs: 1000 });
+    await traffic.stop();
+  } finally {
+    await cluster.dispose();
+  }
+}
+
+/** The rules report a consumer without a client, and a work queue without a consumer, within this time. */
+const rulesMs = 7 * 60_000;
+
+test('the shop opens in the data of an earlier demo, which stays and is healthy', async ({ demo }) => {
+  await leaveEarlierData(demo.folder, 'mine');
+  const { engine, everRaised } = await watchDemo(await demo.start());
+  const [streams, consumers] = [engine.watch('streams'), engine.watch('consumers')];
+  await sleep(rulesMs);
+  expect(everRaised()).toEqual([]);
+  const messagesIn = (name: string) =>
+    approximate(streams.rows().find((row) => row.name === name)?.state?.messages ?? 0);
+  expect(messagesIn('MINE')).toBe(1);
+  expect(messagesIn('CLICKS')).toBeGreaterThan(0);
+  // The last step of an order.
+  expect(consumers.rows().find(({ name }) => name === 'handover')?.delivered.consumerSeq).toBeGreaterThan(0);
+  expect(JSON.stringify(consumers.rows().map(({ config }) => config))).not.toContain('io.nats.monitor.enabled');
+  engine.close();
+});
+
+test('the demo starts without the shop if a stream of the user is in its way', async ({ demo }) => {
+  await leaveEarlierData(demo.folder, 'web.viewed.mine');
+  expect(await demo.start()).toContain('the shop stays closed, because it needs a name or a subject of MINE;');
+});

@@ -1,0 +1,74 @@
+import { expect } from '@playwright/test';
+import type { Incident } from '../../../src/domain/cluster/diagnosis/incident';
+import { goTo } from '../../support/console';
+import { openDemo, openPanel, test, verdictOf } from '../../support/demo';
+import { isProblem, watchDemo } from './watch-demo';
+
+/** `within` is what the panel promises for the incident and for its end, in seconds. */
+const faults = [
+  { cause: 'Kill n3', mend: 'Start n3', title: 'Kill a server', code: 'serverSilent', of: 'n3', within: [10, 20] },
+  { cause: 'Freeze n3', mend: 'Thaw n3', title: 'Freeze a server', code: 'serverSilent', of: 'n3', within: [10, 20] },
+  {
+    cause: 'Slow down the worker',
+    mend: 'Restore its speed',
+    title: 'Slow down a worker',
+    code: 'consumerBehind',
+    of: 'packing',
+    within: [90, 60],
+  },
+  {
+    cause: 'Send the message',
+    mend: 'Terminate the message',
+    title: 'Send a message that always fails',
+    code: 'ackFloorStuck',
+    of: 'charging',
+    within: [90, 60],
+  },
+  {
+    cause: 'Damage a replica',
+    mend: 'Restore the file',
+    title: 'Damage a replica',
+    code: 'replicasDiffer',
+    of: 'CATALOG',
+    within: [90, 120],
+  },
+] as const;
+
+/** The panel says "about". */
+const withSlack = (seconds: number) => (seconds * 1.5 + 10) * 1000;
+
+test('each fault of the panel raises its incident and no other, and mending it ends that', async ({ demo, page }) => {
+  test.setTimeout(30 * 60_000);
+  const output = await demo.start();
+  const { engine, incidents } = await watchDemo(output);
+  await openDemo(page, output);
+
+  for (const { cause, mend, title, code, of, within } of faults)
+    await test.step(title, async () => {
+      const card = page.getByRole('dialog').getByRole('region', { name: title });
+      const press = async (name: string, status: string) => {
+        await openPanel(page, 'Faults');
+        await card.getByRole('button', { name }).click();
+        const pressedAt = Date.now();
+        await expect(card.getByRole('status')).toHaveText(status);
+        await card.getByRole('link').click();
+        return () => ((Date.now() - pressedAt) / 1000).toFixed(0);
+      };
+      const isOwn = ({ findings: [first] }: Incident) => first.code === code && first.subjects[0].name.endsWith(of);
+
+      const sinceCause = await press(cause, 'Active');
+      const rows = await incidents.until((all) => all.filter(isProblem).some(isOwn), code, withSlack(within[0]));
+      const raised = sinceCause();
+      const own = rows.filter(isProblem).find(isOwn)!;
+      expect(rows.filter((row) => isProblem(row) && row.phase === 'open').map(({ id }) => id)).toEqual([own.id]);
+      // The page that the panel leads to shows the incident.
+      await expect(page.getByRole('main').locator(`a[href*="incident="]`).first()).toBeVisible();
+
+      const sinceMend = await press(mend, 'Not active');
+      await incidents.until((all) => !all.some(isProblem), `the end of ${code}`, withSlack(within[1]));
+      console.log(`${title}: ${code} (${own.severity}) after ${raised} s, resolved ${sinceMend()} s after mending`);
+      await goTo(page, 'overview');
+      await expect(verdictOf(page)).toHaveText('Healthy', { timeout: 30_000 });
+    });
+  engine.close();
+});
