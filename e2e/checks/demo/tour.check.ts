@@ -8,6 +8,8 @@ const patient = { timeout: 180_000 };
 const expectVerified = (page: Page) =>
   expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', patient);
 
+test.use({ actionTimeout: 30_000 });
+
 test('a newcomer can follow every hint of the tour', async ({ demo, page }) => {
   const follow = async (link: string) => (await openPanel(page, 'Tour')).getByRole('link', { name: link }).click();
   const step = async (name: string, act: () => Promise<unknown>) => {
@@ -20,7 +22,7 @@ test('a newcomer can follow every hint of the tour', async ({ demo, page }) => {
   await step('See the meta group, placement and lag', async () => {
     for (const screen of ['Meta group', 'Placement', 'Replica lag']) {
       await follow(`Open ${screen}`);
-      await expect(page.getByRole('heading', { level: 1 })).toContainText(screen);
+      await expect(page.getByRole('banner')).toContainText(screen);
     }
   });
 
