@@ -2,7 +2,7 @@ import { expect, test } from '@playwright/test';
 import { startHost as startReferenceHost } from '../../examples/embed/server.mjs';
 import { serviceTokens } from '../../examples/embed/service-tokens.mjs';
 import { choosePort } from '../../scripts/cluster/ports.mjs';
-import { startTraffic } from '../../scripts/demo/traffic.mjs';
+import { startTraffic } from '../../scripts/fixture/traffic.mjs';
 import { accountUsersOf } from '../../scripts/demo/users.mjs';
 import { scopes } from '../../src/domain/session/access/scopes';
 import { chooseAction } from '../support/action-menu';

@@ -1,9 +1,9 @@
 import type { Accounts } from '../../scripts/cluster/accounts.mjs';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
-import { fillDemo } from '../../scripts/demo/fill.mjs';
+import { fillDemo } from '../../scripts/fixture/fill.mjs';
 import { realisticOptions } from '../../scripts/demo/realistic.mjs';
-import { startTraffic } from '../../scripts/demo/traffic.mjs';
+import { startTraffic } from '../../scripts/fixture/traffic.mjs';
 import { pageCredentials } from '../../scripts/demo/users.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine, type Line } from '../../scripts/nats-server/lines.mjs';

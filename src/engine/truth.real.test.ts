@@ -1,7 +1,7 @@
 import '../testing/engine/websocket';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { fillDemo } from '../../scripts/demo/fill.mjs';
+import { fillDemo } from '../../scripts/fixture/fill.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
 import { size } from '../../scripts/test/sizes.mjs';

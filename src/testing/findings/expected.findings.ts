@@ -2,7 +2,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { startCluster } from '../../../scripts/cluster/cluster.mjs';
 import { request } from '../../../scripts/cluster/request.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { fillDemo } from '../../../scripts/demo/fill.mjs';
+import { fillDemo } from '../../../scripts/fixture/fill.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import { createCommands } from '../../commands/create-commands';
