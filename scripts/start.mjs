@@ -100,7 +100,7 @@ async function startDemo(options) {
     if (hasShop) writeFileSync(shopMark, '');
     return scenarioStep(cluster, options);
   };
-  const inTheWay = isEarlierData ? await earlierDataStep(cluster) : [];
+  const inTheWay = isEarlierData ? await earlierDataStep(cluster, serviceData) : [];
   if (inTheWay.length === 0) scenario = await fill();
   atEnd(() => scenario?.stop());
   const startStreaming = async () => {
@@ -154,11 +154,16 @@ function discard(folder) {
   rmSync(folder, { recursive: true, force: true });
 }
 
-/** @param {import('./cluster/cluster.mjs').Cluster} cluster */
-function earlierDataStep(cluster) {
+/**
+ * @param {import('./cluster/cluster.mjs').Cluster} cluster
+ * @param {string} serviceData
+ */
+async function earlierDataStep(cluster, serviceData) {
+  const { adoptEarlierData, forgetEarlierLosses } = await import('./demo/shop/earlier-data.mjs');
+  forgetEarlierLosses(`${serviceData}/state`);
   return step(
     'data of an earlier demo',
-    async () => (await import('./demo/shop/earlier-data.mjs')).adoptEarlierData(cluster),
+    () => adoptEarlierData(cluster),
     (inTheWay) =>
       inTheWay.length === 0
         ? 'its streams stay beside those of the shop; --fresh discards them'

@@ -1,3 +1,4 @@
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
@@ -8,10 +9,12 @@ import { fillDemo } from '../../../scripts/fixture/fill.mjs';
 import { startTraffic } from '../../../scripts/fixture/traffic.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { serveCluster } from '../../../scripts/service/for-cluster.mjs';
+import { demoBuild, ensureBuild, serviceBuild } from '../../../scripts/setup/build.mjs';
 import { askApp, createStream } from '../../../src/testing/account-api';
 import { approximate } from '../../../src/domain/base/count';
 import { retryingPublishOptions } from '../../../src/testing/new-stream';
-import { test } from '../../support/demo';
+import { addressAfter, test, verdictOf } from '../../support/demo';
 import { watchDemo } from './watch-demo';
 
 /** The demo of version 0.3 had the streams and traffic that the tests still use. A user has added the stream MINE. */
@@ -27,6 +30,17 @@ async function leaveEarlierData(folder: string, subject: string) {
     await connection.close();
     const jobs = async () => ((await askApp(cluster, 'STREAM.INFO.JOBS')) as { state: { messages: number } }).state;
     await waitFor(async () => (await jobs()).messages > 10, { what: 'jobs pile up', intervalMs: 1000 });
+    for (const build of [demoBuild, serviceBuild]) await ensureBuild(build);
+    const service = await serveCluster({
+      folder: join(folder, '1/cluster-service'),
+      urls: cluster.servers.map(({ clientPort }) => `nats://127.0.0.1:${clientPort}`),
+      login: cluster.logins.admin,
+      pages: demoBuild.directory,
+    });
+    const hasInventory = () => readdirSync(join(folder, '1/cluster-service/state/inventory')).length > 0;
+    await waitFor(hasInventory, { what: 'the service knows the streams', timeoutMs: 120_000 }).finally(() =>
+      service.stop(),
+    );
     await traffic.stop();
   } finally {
     await cluster.dispose();
@@ -36,12 +50,16 @@ async function leaveEarlierData(folder: string, subject: string) {
 /** The rules report a consumer without a client, and a work queue without a consumer, within this time. */
 const rulesMs = 7 * 60_000;
 
-test('the shop opens in the data of an earlier demo, which stays and is healthy', async ({ demo }) => {
+test('the shop opens in the data of an earlier demo, which stays and is healthy', async ({ demo, page }) => {
   await leaveEarlierData(demo.folder, 'mine');
-  const { engine, everRaised } = await watchDemo(await demo.start());
+  const output = await demo.start();
+  const { engine, everRaised } = await watchDemo(output);
   const [streams, consumers] = [engine.watch('streams'), engine.watch('consumers')];
   await sleep(rulesMs);
   expect(everRaised()).toEqual([]);
+  // Unlike a page, the service compares with what it saw before the restart.
+  await page.goto(addressAfter('Service', output));
+  await expect(verdictOf(page)).toHaveText('Healthy');
   const messagesIn = (name: string) =>
     approximate(streams.rows().find((row) => row.name === name)?.state?.messages ?? 0);
   expect(messagesIn('MINE')).toBe(1);

@@ -3,6 +3,8 @@
  * Before it became a shop, the demo had other streams, and consumers that nobody reads any more. In a data folder from
  * that time, those consumers are deleted. Every stream stays, because a user may have written to it.
  */
+import { existsSync, readdirSync, rmSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { askUntilAnswered } from '../ask.mjs';
 import { names, withAccount } from '../create-assets.mjs';
 import { orderSubjects, shopAssets } from './streams.mjs';
@@ -38,6 +40,18 @@ const earlierWork = { PAYMENTS: ['payments.card'], JOBS: ['jobs.fast', 'jobs.slo
 /** The shop takes these over, with the limits that they have. */
 const shared = ['ORDERS', 'PAYMENTS', 'SHIPMENTS'];
 const accounts = /** @type {const} */ (['orders', 'app']);
+
+/**
+ * That demo had streams in memory, which lost their messages at each stop. The service would report this as a critical
+ * loss, so it is made to forget what the streams held. Its history, audit log and settings stay.
+ * @param {string} state the service's state folder
+ */
+export function forgetEarlierLosses(state) {
+  const documents = join(state, 'documents');
+  const files = existsSync(documents) ? readdirSync(documents, { recursive: true, encoding: 'utf8' }) : [];
+  for (const file of files) if (basename(file).startsWith('losses.')) rmSync(join(documents, file));
+  if (existsSync(join(state, 'inventory'))) rmSync(join(state, 'inventory'), { recursive: true });
+}
 
 /**
  * Can be repeated, so a start that is interrupted does no harm.
