@@ -1,76 +1,60 @@
-import { expect, test, type Page } from '@playwright/test';
-import { startTraffic } from '../../scripts/fixture/traffic.mjs';
-import { goTo, serverRow, waitForHealthy } from '../support/console';
-import { startService, stopServices } from '../support/service';
-import { startWorld } from '../support/world';
+import { expect, type Page } from '@playwright/test';
+import { openDemo, openPanel, test, verdictOf } from '../support/demo';
 import { saveInBothThemes } from './save';
 
 const viewports = [
   { width: 390, height: 844 },
-  { width: 768, height: 1024 },
-  { width: 1440, height: 900 },
-  { width: 2560, height: 1440 },
+  { width: 1366, height: 768 },
+  { width: 1920, height: 1080 },
+];
+const patient = { timeout: 240_000 };
+
+const faults = {
+  killed: 'Kill a server',
+  frozen: 'Freeze a server',
+  slow: 'Slow down a worker',
+  failing: 'Send a message that always fails',
+  damaged: 'Damage a replica',
+};
+const ofServers = { killed: faults.killed, frozen: faults.frozen };
+
+const demos = [
+  { name: 'plain', args: [], faults },
+  { name: 'super', args: ['--super'], faults },
+  { name: 'realistic', args: ['--realistic'], faults: ofServers },
 ];
 
-/** The pages that show history, once the service has recorded ten minutes of the demo's real cluster. */
-test('the cluster over time', async ({ page }) => {
-  test.setTimeout(20 * 60_000);
-  const world = await startWorld();
-  const traffic = await startTraffic(world.cluster, { varies: true });
-  const verdict = page.getByTestId('overview-sentence');
-  const recorded = async (minutes: number) => {
-    const since = Number(await page.getByTestId('recording-since').first().getAttribute('data-since'));
-    await expect.poll(() => Date.now() - since, { timeout: 0, intervals: [1000] }).toBeGreaterThan(minutes * 60_000);
-  };
-  try {
-    await page.goto((await startService(world.serviceOptions('admin'))).address);
-    await waitForHealthy(page);
-    await goTo(page, 'overview?range=minutes');
-    await expect(page.getByTestId('recording-since').first()).toContainText('since');
+test.describe.configure({ mode: 'parallel' });
 
-    await recorded(3.5);
-    await world.cluster.stop('n5');
-    await recorded(3.9);
-    await world.cluster.start('n5');
-    await recorded(10.3);
-    await expect(verdict).toHaveText('Healthy', { timeout: 60_000 });
-    await save(page, 'overview-calm', viewports);
-    for (const [name, path, title] of [
-      ['consumers', 'consumers', 'Consumers'],
-      ['stream-history', 'streams/ORDERS/ORDERS?range=minutes', 'ORDERS'],
-    ] as const) {
-      await goTo(page, path);
-      await expect(page.getByRole('heading', { level: 1 })).toHaveText(title);
-      await expect(page.locator(`[data-testid="consumer-row"] [data-testid="sparkline"]`).first()).toBeAttached();
-      await save(
-        page,
-        name,
-        viewports.filter(({ width }) => width === 1440),
-      );
+for (const { name, args, faults: offered } of demos) {
+  test(`the overview of the ${name} demo, calm and during each fault`, async ({ demo, page }) => {
+    test.setTimeout(30 * 60_000);
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await openDemo(page, await demo.start(...args));
+    const problems = page.locator('[data-testid="finding"][data-phase="open"]');
+    await expect(verdictOf(page)).toHaveText('Healthy', patient);
+    await save(page, `overview-${name}-calm`);
+    for (const [state, title] of Object.entries(offered)) {
+      await toggle(page, title, 'Active');
+      await expect(problems.first()).toBeVisible(patient);
+      await save(page, `overview-${name}-${state}`);
+      await toggle(page, title, 'Not active');
+      await expect(problems).toHaveCount(0, patient);
+      await expect(verdictOf(page)).toHaveText('Healthy', patient);
     }
+  });
+}
 
-    await goTo(page, 'overview?range=minutes');
-    await world.cluster.kill('n3');
-    await expect(serverRow(page, 'n3')).toHaveAttribute('data-presence', 'silent');
-    await recorded(12);
-    await expect(verdict).toHaveText('Outage');
-    await save(page, 'overview-outage', viewports);
-    await page.getByTestId('finding').first().getByRole('link').click();
-    await expect(page.getByTestId('incident-guide')).toBeVisible();
-    await save(
-      page,
-      'incident',
-      viewports.filter(({ width }) => width === 390 || width === 1440),
-    );
-  } finally {
-    await stopServices();
-    await traffic.stop();
-    await world.dispose();
-  }
-});
+/** The last button of a fault causes or mends it. */
+async function toggle(page: Page, title: string, status: string) {
+  const fault = (await openPanel(page, 'Faults')).getByRole('region', { name: title });
+  await fault.getByRole('button').last().click();
+  await expect(fault.getByRole('status')).toHaveText(status, patient);
+  await page.keyboard.press('Escape');
+}
 
-async function save(page: Page, name: string, sizes: typeof viewports) {
-  for (const viewport of sizes) {
+async function save(page: Page, name: string) {
+  for (const viewport of viewports) {
     await page.setViewportSize(viewport);
     await saveInBothThemes(page, `${name}-${viewport.width}`);
   }
