@@ -86,7 +86,7 @@ export const guards = {
   ],
   plans: [...peerChanges, 'src/domain/actions/rules/', 'src/domain/config/removal/'],
   quiet: ['src/engine/modules/diagnosis/', ...within('src/domain/cluster', 'balance/ incidents/ lag/')],
-  demo: ['scripts/start.mjs', 'scripts/demo/', 'scripts/serve/demo-', 'src/app/demo/'],
+  demo: ['scripts/start.mjs', 'scripts/demo/', 'scripts/serve/demo-', 'src/app/demo/', 'src/state/demo/'],
   repairs: ['src/text/findings/', 'src/domain/actions/commands/rebuild'],
   replicas: ['commands', 'domain/cluster', 'engine/modules', 'flows'].map((layer) => `src/${layer}/verification/`),
   fleet: ['src/collect/polls/', 'src/domain/cluster/model/', 'src/state/cluster/'],

@@ -5,7 +5,7 @@ import { tabStorage } from '../../lib/storage';
 import type { WantedUser } from '../../pages/connect/connect-page';
 import type { EngineClient } from '../../state/engine/engine-client';
 import { DemoFailed, DemoOffer } from './demo-offer';
-import { postToDemo } from './demo-post';
+import { postToDemo } from '../../state/demo/demo-post';
 import { connectRequest, signInToAccounts, type DemoRole } from './demo-request';
 
 const loginSchema = v.object({ user: v.string(), password: v.string(), inboxPrefix: v.optional(v.string()) });

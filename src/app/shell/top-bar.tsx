@@ -1,5 +1,5 @@
-import { useStore } from 'zustand';
 import { useContextLabel } from '../../state/service/served-cluster';
+import { useTopBarExtra } from '../../state/top-bar-extra';
 import { Kbd } from '../../ui/kbd';
 import { useTranslation } from '../../ui/translate';
 import { LazyClusterSwitch } from '../clusters/lazy-parts';
@@ -7,7 +7,6 @@ import { RunsButton } from '../runs/runs-button';
 import { Crumbs } from './crumbs';
 import { Freshness } from './freshness';
 import { RespondingServers } from './responding-servers';
-import { topBarExtra } from './top-bar-extra';
 
 const buttonClass =
   'type-small hidden h-6 items-center gap-2 rounded-control border border-line px-2 text-text-2 hover:bg-raised sm:flex';
@@ -16,7 +15,7 @@ const buttonClass =
 export function TopBar({ onJump, onViews }: { readonly onJump: () => void; readonly onViews: () => void }) {
   const { t } = useTranslation();
   const hasOthers = useContextLabel() !== null;
-  const { control } = useStore(topBarExtra);
+  const extra = useTopBarExtra();
   const apple = navigator.userAgent.includes('Mac');
   return (
     <>
@@ -28,7 +27,7 @@ export function TopBar({ onJump, onViews }: { readonly onJump: () => void; reado
       <header className="flex min-h-12 shrink-0 items-center gap-2 border-b border-line px-3 sm:px-5 low:min-h-8">
         <Crumbs />
         <div className="ml-auto flex max-w-full shrink-0 flex-wrap items-center justify-end gap-x-2">
-          {control}
+          {extra}
           <RunsButton />
           <div className="md:hidden">
             <Freshness />

@@ -5,8 +5,8 @@ import { formatCount } from '../../../text/format';
 import { Button } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
 import { addMessages } from '../../i18n/start';
-import { topBarExtra } from '../../shell/top-bar-extra';
-import { DemoControl, useDemo } from './demo-control';
+import { setTopBarExtra } from '../../../state/top-bar-extra';
+import { DemoControl, useDemo } from '../../../state/demo/demo-control';
 import { DemoPanel, type DemoTab } from './demo-panel';
 
 /** Puts the button that opens the panel into the top bar, and returns it for other places. */
@@ -16,7 +16,7 @@ export function installDemoButton(code: string) {
   const control = new DemoControl(code);
   void control.follow();
   const button = <DemoButton control={control} />;
-  topBarExtra.setState({ control: button });
+  setTopBarExtra(button);
   return button;
 }
 

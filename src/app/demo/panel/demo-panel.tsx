@@ -3,7 +3,7 @@ import { Dialog } from '../../../ui/dialog';
 import { Notice } from '../../../ui/notice';
 import { Tabs } from '../../../ui/tabs';
 import { useTranslation } from '../../../ui/translate';
-import { useDemo, type DemoControl, type DemoState } from './demo-control';
+import { useDemo, type DemoControl, type DemoState } from '../../../state/demo/demo-control';
 import { FaultList } from './fault-list';
 import { ServerList } from './server-list';
 import { Tour } from './tour';

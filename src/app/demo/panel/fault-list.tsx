@@ -5,7 +5,7 @@ import { Chip } from '../../../ui/chip';
 import { Panel } from '../../../ui/panel';
 import { Segmented } from '../../../ui/segmented';
 import { useTranslation } from '../../../ui/translate';
-import type { DemoControl, ShopFault } from './demo-control';
+import type { DemoControl, ShopFault } from '../../../state/demo/demo-control';
 import { CommandButton, PageLink, type DemoListProps } from './parts';
 
 const stream = (account: string, name: string) => ({
