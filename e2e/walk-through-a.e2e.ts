@@ -25,13 +25,6 @@ system_account: "$SYS"
 /** In milliseconds: a server may be slow to respond over HTTP. */
 const slow = 10_000;
 
-/** With `CONCLAVE_SHOTS=1`, saves a screenshot of each stage for `docs/start/walk-through.md`. */
-async function stage(page: Page, name: string) {
-  if (process.env['CONCLAVE_SHOTS'] !== '1') return;
-  await page.evaluate(() => document.fonts.ready);
-  await page.screenshot({ path: `docs/screenshots/walk-through-a-${name}.png` });
-}
-
 /** What the servers report about the stream over HTTP. */
 interface Told {
   readonly leader: string;
@@ -181,19 +174,14 @@ test(
     await expect(open).toContainText('Anonymous access is enabled');
     await expect(open).toContainText('authorization {');
 
-    await stage(page, '1-access');
-
     await createStream(page);
     await goTo(page, place);
     await expect(page.getByTestId('copy-row')).toHaveCount(3, { timeout: 15_000 });
     await expectAgreement(page, world);
 
-    await stage(page, '2-stream');
-
     await startPublishing(page);
     await expect.poll(() => stored(page), { timeout: 20_000 }).toBeGreaterThanOrEqual(6);
     await expect(page.getByText('Nothing published')).toHaveCount(0);
-    await stage(page, '3-publishing');
     await createConsumer(page, world, 'foo_consumer');
 
     const second = await otherWindow(browser, world);
@@ -205,7 +193,6 @@ test(
     );
     const [mine, theirs] = shared;
     expect(new Set([...mine!, ...theirs!]).size).toBe(6);
-    await stage(page, '4-shared-out');
     await second.context().close();
     await expect(async () => {
       const consumer = await consumerOf(world, 'foo_consumer');
@@ -219,7 +206,6 @@ test(
     const next = await ledByOther(world, leader);
     await expect(page.getByTestId('stream-title')).toHaveAttribute('data-leader', next.leader);
     await expectAgreement(page, world);
-    await stage(page, '5-leader-stopped');
 
     // Publishing continues. If it was connected to the stopped server, it has to be resumed.
     await goTo(page, `${place}/publish`);
@@ -241,7 +227,6 @@ test(
     const fromTheStart = await fetchAndAcknowledge(page, 5);
     expect(fromTheStart.toSorted((a, b) => a - b)).toEqual([1, 2, 3, 4, 5]);
     await expect(page.getByTestId('delivery').last()).toContainText('publication #1 @ ');
-    await stage(page, '6-from-the-first');
 
     // After a restart, the server catches up as a follower.
     await world.cluster.start(leader);
@@ -261,7 +246,6 @@ test(
         expect(await row.getAttribute('data-store')).toMatch(/leader|complete/);
     }).toPass({ timeout: 30_000 });
     await expectAgreement(page, world);
-    await stage(page, '7-caught-up');
   },
 );
 

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { goTo } from '../support/console';
+import { goTo, serverRow } from '../support/console';
 import { openDemo, openPanel, test, verdictOf } from '../support/demo';
 import { replacement } from '../support/maintenance';
 import { saveScreenshot } from './save';
@@ -20,14 +20,13 @@ const pages = {
   meta: ['meta', '[data-testid="meta-drawing"]'],
   placement: ['placement', '[data-testid="placement-matrix"]'],
   lag: ['lag', '[data-testid="server-lag"]'],
-  'stream-history': ['streams/ORDERS/ORDERS?range=minutes', '[data-testid="consumer-row"]'],
+  stream: ['streams/ORDERS/ORDERS?range=minutes', '[data-testid="consumer-row"]'],
   consumer: ['streams/ORDERS/ORDERS/consumers/packing', '[data-testid="consumer-title"]'],
   messages: ['streams/ORDERS/ORDERS/messages', '[data-testid="message-row"]'],
   clients: ['clients', '[data-testid="client-row"], [data-testid="application-row"]'],
   accounts: ['accounts', '[data-testid="account-row"]'],
   access: ['access', 'main [role="grid"]'],
   report: ['report', '[data-testid="report-item"]'],
-  expected: ['expected', '[data-testid="expected-none"]'],
 } as const;
 
 test('the calm shop, and the loss of a server', async ({ page }) => {
@@ -46,7 +45,7 @@ test('the calm shop, and the loss of a server', async ({ page }) => {
   await panel.getByRole('button', { name: 'Kill n3' }).click();
   await page.keyboard.press('Escape');
   const incident = page.getByTestId('finding').filter({ hasText: 'under-replicated' }).first();
-  await expect(incident).toContainText(/[2-5]\d s/, patient);
+  await expect(serverRow(page, 'n3')).toContainText(/\([3-5]\d s\)/, patient);
   await save(page, 'outage');
   await incident.getByRole('link').first().click();
   await expect(page.getByTestId('incident-guide')).toBeVisible();
