@@ -148,6 +148,7 @@ function ByServer({ board }: { readonly board: LagBoard }) {
   const { t } = useTranslation();
   const key = useClusterKey();
   const cluster = useCluster();
+  const [{ filter }] = usePageSearch(search);
   const { rows } = useServerLag();
   if (rows.length === 0) return null;
   return (
@@ -156,7 +157,7 @@ function ByServer({ board }: { readonly board: LagBoard }) {
       right={<PartialChip cluster={cluster} of={['placement', 'account']} />}
       padding="none"
     >
-      <ServerLagTable rows={rows} hrefOf={({ server }) => paths.server(key, server)} />
+      <ServerLagTable rows={rows} filter={filter} hrefOf={({ server }) => paths.server(key, server)} />
       <p className="type-small border-t border-line px-3 py-2 text-text-3">{historyNote(t, board)}</p>
     </Panel>
   );

@@ -7,6 +7,7 @@ const looks: Readonly<Record<SquareKind, string>> = {
   leader: 'border-text-2 bg-text-2',
   follower: 'border-text-3',
   behind: 'rounded-full border-busy bg-busy',
+  damaged: 'rotate-45 scale-90 border-crit bg-crit',
   unknown: 'rounded-full border-dashed border-unknown',
 };
 

@@ -40,8 +40,9 @@ export function holdingsText(t: Translate, { leads, replicaCount, presence, jets
   ]);
 }
 
-/** The worst lag of a server's replicas. */
-export function lagLine(t: Translate, { worst, unknown }: ServerLag): PictureLine {
+/** The worst lag of a server's replicas. A damaged replica is worse than any lag. */
+export function lagLine(t: Translate, { worst, unknown, damaged }: ServerLag): PictureLine {
+  if (damaged > 0) return { text: t('lag:servers.damaged', { count: damaged }), tone: 'crit' };
   if (worst !== null)
     return { text: t(`lag:servers.${worst.isBound ? 'atMost' : 'behind'}`, { count: worst.messages }), tone: 'busy' };
   return unknown > 0

@@ -3,7 +3,7 @@ import { replicasPerSquare, squaresOf } from './squares';
 
 const server = (replicaCount: number | null, leads = 0) =>
   ({ replicaCount, leads, presence: { kind: 'answering' } }) as Parameters<typeof squaresOf>[0];
-const lag = (behind: number) => ({ behind, unknown: 0 }) as Parameters<typeof squaresOf>[1];
+const lag = (behind: number) => ({ behind, damaged: 0, unknown: 0 }) as Parameters<typeof squaresOf>[1];
 
 it.each([
   [null, 1],

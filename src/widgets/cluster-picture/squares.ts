@@ -2,7 +2,7 @@ import type { ServerLag } from '../../domain/cluster/lag/server-lag';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { isResponding } from '../../domain/cluster/model/presence';
 
-export const squareKinds = ['leader', 'follower', 'behind', 'unknown'] as const;
+export const squareKinds = ['leader', 'follower', 'behind', 'damaged', 'unknown'] as const;
 export type SquareKind = (typeof squareKinds)[number];
 
 /** How many replicas one square stands for, so that the fullest server needs about `room` squares at most. */
@@ -20,9 +20,9 @@ export function squaresOf(server: ServerModel, lag: ServerLag | undefined, perSq
 
 function countsOf(server: ServerModel, lag: ServerLag | undefined): Readonly<Record<SquareKind, number>> {
   const held = server.replicaCount ?? 0;
-  if (!isResponding(server.presence)) return { leader: 0, follower: 0, behind: 0, unknown: held };
+  if (!isResponding(server.presence)) return { leader: 0, follower: 0, behind: 0, damaged: 0, unknown: held };
   const leader = server.leads ?? 0;
   // Until the lag has arrived, no follower is known to be in sync.
-  const { behind, unknown } = lag ?? { behind: 0, unknown: Math.max(0, held - leader) };
-  return { leader, behind, unknown, follower: Math.max(0, held - leader - behind - unknown) };
+  const { behind, damaged, unknown } = lag ?? { behind: 0, damaged: 0, unknown: Math.max(0, held - leader) };
+  return { leader, behind, damaged, unknown, follower: Math.max(0, held - leader - behind - damaged - unknown) };
 }

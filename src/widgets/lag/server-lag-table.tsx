@@ -3,6 +3,7 @@ import type { ServerLag } from '../../domain/cluster/lag/server-lag';
 import { compareNames } from '../../lib/compare-names';
 import type { Column } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
+import { EmptyState } from '../../ui/empty-state';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
 import { lagLine } from '../cluster-picture/server-texts';
@@ -14,11 +15,12 @@ import { Status } from '../status';
 
 interface ServerLagTableProps {
   readonly rows: readonly ServerLag[];
+  readonly filter: string;
   readonly hrefOf: (row: ServerLag) => string;
 }
 
 /** What was compared on each server, and the worst that was found now and earlier. */
-export function ServerLagTable({ rows, hrefOf }: ServerLagTableProps) {
+export function ServerLagTable({ rows, filter, hrefOf }: ServerLagTableProps) {
   const { t } = useTranslation();
   const columns = useMemo(() => columnsOf(t), [t]);
   const sorted = useMemo(() => rows.toSorted((a, b) => compareNames(a.server, b.server)), [rows]);
@@ -31,7 +33,9 @@ export function ServerLagTable({ rows, hrefOf }: ServerLagTableProps) {
       rowKey={({ server }) => server}
       rowHref={hrefOf}
       rowData={({ server }) => ({ 'data-testid': 'server-lag', 'data-server': server })}
-      empty={null}
+      filter={filter}
+      filterText={({ server }) => server}
+      empty={<EmptyState title={t('lag:servers.noneFiltered')} />}
     />
   );
 }

@@ -12,6 +12,8 @@ export interface ServerLag {
   readonly behind: number;
   /** Replicas whose lag is unknown. */
   readonly unknown: number;
+  /** Replicas that lack messages which they will not fetch. Their lag may be 0, so they are counted only here. */
+  readonly damaged: number;
   /** The largest lag of a replica now. `isBound`: its server has not reported, so it is behind by at most this much. */
   readonly worst: { readonly messages: number; readonly isBound: boolean } | null;
   /** The largest lag in the history. */
@@ -28,14 +30,23 @@ export function lagByServer(model: ClusterModel, history: LagHistory): ReadonlyM
     for (const replica of replicas) {
       const { server, store } = replica;
       if (server === null) continue;
-      const tally = tallies.get(server) ?? { server, replicas: 0, behind: 0, unknown: 0, worst: null, peak: null };
+      const tally = tallies.get(server) ?? {
+        server,
+        replicas: 0,
+        behind: 0,
+        unknown: 0,
+        damaged: 0,
+        worst: null,
+        peak: null,
+      };
       tallies.set(server, tally);
       tally.replicas += 1;
       const peak = history.of(key, server)?.peak;
       if (peak && peak.value > (tally.peak?.messages ?? 0)) tally.peak = { messages: peak.value, at: localMs(peak.at) };
       const messages = messageLagOf(replica);
+      if (replica.isDamaged) tally.damaged += 1;
       // A bound of 0 says only that nothing was written since the replica last reported.
-      if (messages === null || (messages === 0 && store.kind === 'atMost')) tally.unknown += 1;
+      else if (messages === null || (messages === 0 && store.kind === 'atMost')) tally.unknown += 1;
       else if (messages > 0) {
         tally.behind += 1;
         if (messages > (tally.worst?.messages ?? 0)) tally.worst = { messages, isBound: store.kind === 'atMost' };
@@ -47,5 +58,5 @@ export function lagByServer(model: ClusterModel, history: LagHistory): ReadonlyM
 
 /** The row once it is no longer updated. Its past stays true. */
 export function toStaleServerLag(lag: ServerLag): ServerLag {
-  return { ...lag, behind: 0, unknown: lag.replicas, worst: null };
+  return { ...lag, behind: 0, unknown: lag.replicas, damaged: 0, worst: null };
 }

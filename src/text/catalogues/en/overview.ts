@@ -47,7 +47,13 @@ export default {
     heldUnknown: 'replicas unknown',
     scale_one: 'Each mark is {{count}} stream replica:',
     scale_other: 'Each mark is up to {{count}} stream replicas:',
-    square: { leader: 'leader', follower: 'follower in sync', behind: 'behind', unknown: 'unknown' },
+    square: {
+      leader: 'leader',
+      follower: 'follower in sync',
+      behind: 'behind',
+      damaged: 'damaged',
+      unknown: 'unknown',
+    },
   },
   details: 'Details',
   sentence: {

@@ -110,10 +110,12 @@ export default {
     worst: '当前最大滞后',
     none: '无滞后',
     unknown: '滞后未知',
+    damaged_other: '{{count}} 个副本缺少消息',
     behind_other: '最大滞后：{{count}} 条消息',
     atMost_other: '最多滞后 {{count}} 条消息',
     peak_other: '{{count}} 条消息（{{time}}）',
     noPeak: '未记录到',
+    noneFiltered: '没有名称与筛选条件匹配的服务器',
   },
   history: {
     notKept: '滞后数据仅保留最近 24 小时',

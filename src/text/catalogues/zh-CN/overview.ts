@@ -37,7 +37,7 @@ export default {
     heldAtLeast_other: '至少 {{count}} 个副本',
     heldUnknown: '副本数未知',
     scale_other: '每个标记最多代表 {{count}} 个流副本：',
-    square: { leader: '领导者', follower: '已同步的追随者', behind: '滞后', unknown: '未知' },
+    square: { leader: '领导者', follower: '已同步的追随者', behind: '滞后', damaged: '已损坏', unknown: '未知' },
   },
   details: '详情',
   sentence: {
