@@ -22,6 +22,7 @@ test('the preview is the live wall with its own settings, under the strict polic
   expect(await root.evaluate(() => [document.compatMode, innerWidth, innerHeight])).toEqual(['CSS1Compat', 1920, 1080]);
 
   await page.getByRole('checkbox', { name: 'Verdict' }).uncheck();
+  await page.getByRole('checkbox', { name: 'Diagram of the cluster' }).uncheck();
   await page.getByRole('button', { name: 'Move up: Placement' }).click();
   await expect(wall).toHaveAttribute('data-page', 'placement');
   await page.getByRole('button', { name: 'Throughput', exact: true }).click();

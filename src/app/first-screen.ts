@@ -9,7 +9,7 @@ import { parseRoute } from './shell/route-info';
 const firstScreens = {
   overview: {
     Screen: OverviewPage,
-    topics: ['cluster', 'servers', 'activity', 'incidents', 'incidentRecords', 'findingRecords'],
+    topics: ['cluster', 'servers', 'serverLag', 'activity', 'incidents', 'incidentRecords', 'findingRecords'],
   },
   streams: { Screen: StreamsPage, topics: ['cluster', 'firstStreams'] },
 } as const;

@@ -13,6 +13,6 @@ it('renders the whole overview, and leaves no trace of its sample in the page', 
   const before = traces();
   const element = await act(() => warmUp(<ConsoleShell />, new AbortController().signal));
   expect(element.querySelector('[data-testid="overview-sentence"]')?.textContent).toBe('Healthy');
-  expect(element.querySelector('[role="grid"]')).not.toBeNull();
+  expect(element.querySelector('[data-testid="cluster-picture"] [data-testid="server-row"]')).not.toBeNull();
   expect(traces()).toEqual(before);
 }, 60_000);
