@@ -65,8 +65,10 @@ function isUncountable({ isFiltered, extra, kind, limit, retention }: FlowCase):
 function outOfBounds(truth: TrueCounts, balance: CopyBalance | undefined): readonly string[] {
   if (balance === undefined) return ['no balance'];
   const text = ({ least, most }: Bounds) => `${least} to ${most}`;
-  const withRepeats = { ...truth, copied: truth.copied + truth.repeated };
+  // Repeats count as copied, and what a link has left behind in its upstream as skipped.
+  const leftBehind = truth.hasMovedOn ? truth.waiting : 0;
+  const atMost = { ...truth, copied: truth.copied + truth.repeated, skipped: truth.skipped + leftBehind };
   return (['copied', 'skipped', 'waiting', 'twice'] as const)
-    .filter((figure) => withRepeats[figure] < balance[figure].least || truth[figure] > balance[figure].most)
+    .filter((figure) => atMost[figure] < balance[figure].least || truth[figure] > balance[figure].most)
     .map((figure) => `${figure} is ${truth[figure]}, not ${text(balance[figure])}`);
 }
