@@ -48,7 +48,7 @@ export function ClusterPicture({ servers, metas }: ClusterPictureProps) {
                 names={zoneNames(t, zone, zones)}
                 hasLine={meta !== null && !isCompact}
                 lags={lags}
-                style={style}
+                style={meta === null && style.hasMetas ? { ...style, isCompact: true } : style}
               />
             ))}
           </div>
@@ -74,6 +74,7 @@ interface ZoneProps {
 function Zone({ zone: { servers }, names, hasLine, lags, style }: ZoneProps) {
   const width = style.isCompact ? cardWidth.compact : cardWidth.full;
   const columns = style.isCompact ? Math.ceil(servers.length / maxCompactRows) : servers.length;
+  const fill = style.isCompact ? 'auto-fill' : 'auto-fit';
   const Card = style.isCompact ? CompactServerCard : ServerCard;
   return (
     <div
@@ -83,7 +84,7 @@ function Zone({ zone: { servers }, names, hasLine, lags, style }: ZoneProps) {
     >
       <ul
         className={clsx('grid flex-1 gap-y-1', style.isCompact && 'content-start')}
-        style={{ gridTemplateColumns: `repeat(auto-fit, minmax(min(${String(width + 0.5)}rem, 100%), 1fr))` }}
+        style={{ gridTemplateColumns: `repeat(${fill}, minmax(min(${String(width + 0.5)}rem, 100%), 1fr))` }}
       >
         {servers.map((placed) => (
           <li key={placed.key} className="flex min-w-0 flex-col">

@@ -23,7 +23,7 @@ import { ActionsPopover } from './actions-popover';
 /** What is the same for all cards of a picture. */
 export interface CardStyle {
   readonly perSquare: number;
-  /** There are many servers, so each card has two lines, and is a single link. */
+  /** Each card has two lines and is a single link: there are many servers, or these are leaf nodes beside a hub. */
   readonly isCompact: boolean;
   readonly hasMetas: boolean;
 }
