@@ -4,6 +4,7 @@ import type { PlacedServer } from '../../../domain/cluster/meta/places';
 import type { MetaPeer, ServerModel } from '../../../domain/cluster/model/cluster-model';
 import { isNotResponding } from '../../../domain/cluster/model/presence';
 import { useFlows } from '../../../state/flows';
+import { useLevel } from '../../../state/sign-in/use-level';
 import { useClusterKey } from '../../../state/use-page-search';
 import { literal } from '../../../text/literal';
 import { paths } from '../../../text/paths';
@@ -48,6 +49,7 @@ export function ServerCard({ placed, lag, style }: ServerCardProps) {
   const { t } = useTranslation();
   const key = useClusterKey();
   const { ServerActions } = useFlows();
+  const hasActions = useLevel() !== 'account';
   const { server } = placed;
   const { name, presence, totalsAt } = server;
   const role = roleLine(t, placed, style.hasMetas);
@@ -65,7 +67,7 @@ export function ServerCard({ placed, lag, style }: ServerCardProps) {
         <a href={paths.server(key, name)} className={clsx(link, 'min-w-6 flex-1 gap-2')}>
           <Name text={name} among="server" className="type-strong" />
         </a>
-        {ServerActions !== undefined && (
+        {hasActions && ServerActions !== undefined && (
           <ActionsPopover label={t('overview:picture.actionsOn', { server: literal(name) })}>
             <ServerActions server={server} />
           </ActionsPopover>
