@@ -39,6 +39,7 @@ export function judgeFlow(one: FlowCase, { codes, links }: Heard, line: string) 
     ...(hasOutage || isLossy || isStalled ? ofOutage : []),
     ...(isLossy || isStalled ? ofLoss : []),
     ...(isInterrupted && isUncountable(one) ? (['upstreamMayBeSkipped'] as const) : []),
+    ...(one.isRecreated ? (['upstreamRecreated'] as const) : []),
     ...(isRepeated ? (['upstreamRepeated'] as const) : []),
     ...(isDoubled ? (['upstreamDoubled'] as const) : []),
   ];
