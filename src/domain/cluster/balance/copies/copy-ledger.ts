@@ -147,7 +147,9 @@ export class CopyLedger {
     for (const one of all) if (!one.takesAll) this.#settle([one], { shortfall: 0, open: 0, isExact: false }, before);
     this.#account(counted, before, stream);
     this.doubling.enter(row, stream, all);
-    this.repeats.enter(stream, all.length === stream.config.sourcesOf.length ? all : []);
+    // The last messages of an upstream that was then created again would look like repeats.
+    const comparable = all.filter(({ latest }) => this.readBefore(latest.link) === null);
+    this.repeats.enter(stream, comparable.length === stream.config.sourcesOf.length ? comparable : []);
   }
 
   /** A source may have read from a new upstream before that is in view, so its ledger begins at the previous reading. */
