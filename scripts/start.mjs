@@ -161,14 +161,17 @@ function discard(folder) {
 async function earlierDataStep(cluster, serviceData) {
   const { adoptEarlierData, forgetEarlierLosses } = await import('./demo/shop/earlier-data.mjs');
   forgetEarlierLosses(`${serviceData}/state`);
-  return step(
+  const adopted = await step(
     'data of an earlier demo',
     () => adoptEarlierData(cluster),
-    (inTheWay) =>
+    ({ inTheWay }) =>
       inTheWay.length === 0
         ? 'its streams stay beside those of the shop; --fresh discards them'
         : `the shop stays closed, because it needs a name or a subject of ${inTheWay.join(', ')}; delete that, or use --fresh`,
   );
+  if (adopted.removed.length > 0)
+    console.log(`Messages that waited for that demo's consumers were removed: ${adopted.removed.join(', ')}.`);
+  return adopted.inTheWay;
 }
 
 function streamingServerStep() {

@@ -42,6 +42,7 @@ async function leaveEarlierData(folder: string, subject: string) {
       service.stop(),
     );
     await traffic.stop();
+    return (await jobs()).messages;
   } finally {
     await cluster.dispose();
   }
@@ -51,8 +52,9 @@ async function leaveEarlierData(folder: string, subject: string) {
 const rulesMs = 7 * 60_000;
 
 test('the shop opens in the data of an earlier demo, which stays and is healthy', async ({ demo, page }) => {
-  await leaveEarlierData(demo.folder, 'mine');
+  const jobs = await leaveEarlierData(demo.folder, 'mine');
   const output = await demo.start();
+  expect(output).toMatch(new RegExp(`were removed: .*\\b${jobs} from JOBS`));
   const { engine, everRaised } = await watchDemo(output);
   const [streams, consumers] = [engine.watch('streams'), engine.watch('consumers')];
   await sleep(rulesMs);

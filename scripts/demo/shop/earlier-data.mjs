@@ -1,7 +1,8 @@
 // @ts-check
 /**
  * Before it became a shop, the demo had other streams, and consumers that nobody reads any more. In a data folder from
- * that time, those consumers are deleted. Every stream stays, because a user may have written to it.
+ * that time, those consumers are deleted, with the jobs that waited for them. Every stream stays, because a user may
+ * have written to it.
  */
 import { existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -56,40 +57,69 @@ export function forgetEarlierLosses(state) {
 /**
  * Can be repeated, so a start that is interrupted does no harm.
  * @param {import('../../cluster/cluster.mjs').Cluster} cluster
- * @returns {Promise<string[]>} the user's streams that have a name or a subject which the shop needs
+ * @returns {Promise<{ inTheWay: string[], removed: string[] }>} `inTheWay`: the user's streams that have a name or a
+ * subject which the shop needs; `removed`: the messages that are gone, such as "12 from JOBS"
  */
 export async function adoptEarlierData(cluster) {
   await cluster.waitUntilHealthy();
   const members = cluster.servers.filter(({ kind }) => kind === 'member');
   const leafs = cluster.servers.filter(({ kind }) => kind === 'leaf');
   const inTheWay = [];
+  const removed = [];
   for (const account of accounts) {
     for (const servers of [members, ...leafs.map((leaf) => [leaf])])
-      await withAccount(cluster, servers, account, (connection, manager) => retire(connection, manager, account));
+      removed.push(
+        ...(await withAccount(cluster, servers, account, (connection, manager) =>
+          retire(connection, manager, account),
+        )),
+      );
     inTheWay.push(
       ...(await withAccount(cluster, members, account, (connection) => streamsInTheWay(connection, account))),
     );
   }
   if (inTheWay.length === 0) await withAccount(cluster, members, 'orders', addOrderSubjects);
-  return inTheWay;
+  return { inTheWay, removed };
 }
 
 /**
  * @param {Connection} connection
  * @param {Manager} manager
  * @param {typeof accounts[number]} account
+ * @returns {Promise<string[]>} how many messages that has removed from each stream
  */
 async function retire(connection, manager, account) {
   const there = await names(connection, 'STREAM.NAMES');
-  for (const [stream, consumers] of Object.entries(earlierConsumers[account]).filter(([name]) => there.has(name))) {
+  const removed = [];
+  for (const [stream, earlier] of Object.entries(earlierConsumers[account]).filter(([name]) => there.has(name))) {
+    const consumersNow = () => names(connection, `CONSUMER.NAMES.${stream}`);
+    const present = await askUntilAnswered(`the consumers of ${stream} are listed`, consumersNow);
+    const consumers = earlier.filter((name) => present.has(name));
+    removed.push(...(await countToRemove(manager, stream, consumers)));
     for (const consumer of consumers)
       await askUntilAnswered(`${consumer} of ${stream} is deleted`, async () => {
-        const isThere = (await names(connection, `CONSUMER.NAMES.${stream}`)).has(consumer);
-        if (isThere) await manager.consumers.delete(stream, consumer);
+        if ((await consumersNow()).has(consumer)) await manager.consumers.delete(stream, consumer);
       });
     for (const filter of earlierWork[stream] ?? [])
       await askUntilAnswered(`${filter} is purged`, () => manager.streams.purge(stream, { filter }));
   }
+  return removed;
+}
+
+/**
+ * Counts beforehand, because a request that is repeated reports nothing of its first attempt. An interest stream drops
+ * the messages for which only the deleted consumers were waiting, and the server does not say how many those are.
+ * @param {Manager} manager
+ * @param {string} stream
+ * @param {readonly string[]} consumers that are about to be deleted
+ */
+async function countToRemove(manager, stream, consumers) {
+  const { config, state } = await askUntilAnswered(`the messages of ${stream} are counted`, () =>
+    manager.streams.info(stream, stream in earlierWork ? { subjects_filter: '>' } : {}),
+  );
+  if (String(config.retention) === 'interest' && consumers.length > 0 && state.messages > 0)
+    return [`at most ${state.messages} from ${stream}`];
+  const jobs = (earlierWork[stream] ?? []).reduce((sum, subject) => sum + (state.subjects?.[subject] ?? 0), 0);
+  return jobs > 0 ? [`${jobs} from ${stream}`] : [];
 }
 
 /**
