@@ -66,7 +66,7 @@ test('a wall that starts without quorum counts the servers that it cannot name',
     await page.setViewportSize(wallScreens['1080p']);
     await page.goto((await createWall(service, { query: 'pages=verdict' })).address);
     await expect(page.getByTestId('wall-sentence')).toHaveText('Outage', { timeout: recovered });
-    await expect(page.getByTestId('wall-server')).toContainText(['2 unnamed', 'n1']);
+    await expect(page.getByTestId('wall-server')).toContainText(['2 of unknown name', 'n1']);
     await page.screenshot({ path: test.info().outputPath('wall-without-quorum.png') });
   } finally {
     await service.stop();

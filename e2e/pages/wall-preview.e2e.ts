@@ -21,7 +21,7 @@ test('the preview is the live wall with its own settings, under the strict polic
   await expect(wall).toHaveCSS('font-size', '40px');
   expect(await root.evaluate(() => [document.compatMode, innerWidth, innerHeight])).toEqual(['CSS1Compat', 1920, 1080]);
 
-  await page.getByRole('checkbox', { name: 'Verdict' }).uncheck();
+  await page.getByRole('checkbox', { name: 'Overall health' }).uncheck();
   await page.getByRole('checkbox', { name: 'Diagram of the cluster' }).uncheck();
   await page.getByRole('button', { name: 'Move up: Placement' }).click();
   await expect(wall).toHaveAttribute('data-page', 'placement');

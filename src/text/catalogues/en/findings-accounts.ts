@@ -7,7 +7,8 @@ export default {
     risk: 'Every stream and bucket under this limit rejects writes, however much room it has itself.',
     steps:
       'Open the account’s page, then sort its streams by size.\nIf the servers have room, raise the limit in the account’s JWT, or in the configuration of every server and reload it.\nOtherwise purge or delete what is no longer needed, or lower the largest streams’ limits.',
-    avoid: 'Do not add replicas: each counts against the limit. Do not purge messages that consumers still need.',
+    avoid:
+      'Do not add replicas, because each replica counts against the limit. Do not purge messages that consumers still need.',
   },
   accountFullSoon: {
     title: '{{TheAccount}} will be full in about {{left}}',
@@ -23,7 +24,7 @@ export default {
     risk: 'At the limit, every stream and bucket under it rejects writes.',
     steps:
       'Open the account’s page, then sort its streams by size.\nRaise the account’s limit, or lower the largest streams’ limits.',
-    avoid: 'Do not add replicas: each counts against the limit.',
+    avoid: 'Do not add replicas, because each replica counts against the limit.',
   },
   accountConnections: {
     title: '{{TheAccount}} uses {{share}} of its connections',
@@ -99,7 +100,8 @@ export default {
   },
   userJwtExpired: {
     title: 'User JWTs in {{theAccount}} have expired',
-    evidence: 'Users not seen with a new JWT since: {{users}} ({{number}} in all). First expiry: {{expires}}.',
+    evidence:
+      'Users who have not connected with a new JWT yet: {{users}} ({{number}} in all). First expiry: {{expires}}.',
     risk: 'Servers have disconnected these users and refuse their old credentials.',
     steps:
       'Open Clients and check the closed connections of these users.\nSet a later expiry with nsc edit user --expiry, deploy the new credentials and restart the clients.',
@@ -116,7 +118,7 @@ export default {
   },
   signInsFailing: {
     title: '{{subject}} is refusing the sign-ins of many users',
-    evidence: 'At least {{refused}} refused in the last minute. Users: {{users}}. Addresses: {{addresses}}.',
+    evidence: 'Sign-ins refused in the last minute: at least {{refused}}. Users: {{users}}. Addresses: {{addresses}}.',
     risk: 'If these are your applications, they cannot connect or reconnect. If not, someone may be trying credentials.',
     steps:
       'Open Activity to see the refused clients.\nIf they are yours, check the latest change to users, passwords or account JWTs, and the auth callout service if there is one.\nIf they are not, block their addresses in the firewall.',
@@ -124,7 +126,8 @@ export default {
   },
   signInsRefused: {
     title: 'Sign-ins of {{user}} keep being refused',
-    evidence: 'At least {{refused}} refused in the last {{window}}. Latest: {{last}}. Addresses: {{addresses}}.',
+    evidence:
+      'Sign-ins refused in the last {{window}}: at least {{refused}}. Latest: {{last}}. Addresses: {{addresses}}.',
     risk: 'An application cannot connect, or someone is guessing credentials.',
     steps:
       'Check that your auth callout service is running. The refusals come after about {{waited}}, and no client subscribes to $SYS.REQ.USER.AUTH, so the credentials may well be right.\nOpen Activity to see the client’s name and library.\nIf it is yours, give it valid credentials. If not, block its address in the firewall.',
@@ -133,7 +136,7 @@ export default {
   clientPortProbed: {
     title: 'Connections to {{subject}} keep ending without a sign-in',
     evidence:
-      'At least {{refused}} in the last {{window}} sent something other than CONNECT. Addresses: {{addresses}}.',
+      'Connections that sent something other than CONNECT in the last {{window}}: at least {{refused}}. Addresses: {{addresses}}.',
     risk: 'No user was refused, but the servers log each as an authentication error. Possible causes: a load balancer’s HTTP or TLS probes, a port scanner, or a client with the wrong port or TLS mode.',
     steps:
       'Find out what runs at these addresses.\nIf it is a load balancer, point its probes at /healthz on the monitoring port.',

@@ -42,7 +42,7 @@ export default {
   },
   pollsFailing: {
     title: 'Some of Conclave’s polls keep failing',
-    evidence: 'Running, but not responding in time to {{requests}}: {{servers}}.',
+    evidence: 'Servers that are running, but do not respond in time to {{requests}}: {{servers}}.',
     risk: 'What Conclave shows of these servers is out of date, and their problems may be missed.',
     steps:
       'Open Servers and check their CPU and response time.\nIf Conclave’s user is not in the system account, check that these requests are imported, and exported with response_type: stream.\nCheck the bandwidth between Conclave and the cluster.',
@@ -60,7 +60,7 @@ export default {
   pollsSlowed: {
     title: 'Conclave polls slowly, because {{subject}} stores every API response',
     evidence:
-      'Its subjects include $JS.EVENT.ADVISORY.API. Conclave’s polls add at most {{perMinute}} a minute to it, which is {{perDay}} a day. Streams are therefore up to about {{streams}} old, and consumers {{consumers}}.',
+      'Its subjects include $JS.EVENT.ADVISORY.API. Conclave’s polls add at most {{perMinute}} a minute to it, which is {{perDay}} a day. The figures of streams are therefore up to about {{streams}} old, and those of consumers up to about {{consumers}}.',
     risk: 'Findings come that much later. The stored responses can displace other advisories, or fill the account until it refuses writes.',
     steps:
       'Narrow the stream’s subjects to the advisories that you need, such as $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.> for dead letters.\nOr give Conclave a system user, or the service the monitoring ports with --monitor. Their polls of streams and consumers cause no advisories.\nOr, if the stream has room, raise pollBudget.storedKibPerMinute in config.json.',
@@ -86,7 +86,7 @@ export default {
   },
   portsUnread: {
     title: 'Conclave does not read every monitoring port',
-    evidence: 'In the cluster, but not read: {{servers}}.',
+    evidence: 'Servers of the cluster whose port Conclave does not read: {{servers}}.',
     risk: 'The state of these servers and of their streams is unknown.',
     steps:
       'Give the address of every server in --monitor, and restart the Conclave service.\nIf they are given, read the service’s output, and check the network to these ports.',
@@ -102,8 +102,8 @@ export default {
   },
   requestsDenied: {
     title: 'Conclave’s user may not see everything',
-    evidence: 'Denied, or without a response at sign-in: {{requests}}.',
-    risk: 'Problems that only these show are not detected.',
+    evidence: 'Requests that were denied, or got no response when Conclave signed in: {{requests}}.',
+    risk: 'Conclave does not detect problems that only these requests would show.',
     steps:
       'Open Account access to see the user’s permissions.\nAllow or import these subjects, then sign in again or restart the Conclave service.',
     avoid: 'Do not give a wall display the credentials of an administrator.',

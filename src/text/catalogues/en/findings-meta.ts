@@ -132,7 +132,7 @@ export default {
   },
   routeOneWay: {
     title: 'Meta leader {{leader}} receives nothing from {{followers}}',
-    evidence: 'Still following {{leader}}, but not seen by it for more than 10 s: {{followers}}.',
+    evidence: 'Peers that still follow {{leader}}, but that it has not heard from for more than 10 s: {{followers}}.',
     risk: 'Traffic seems to flow one way only. Such a peer does not count toward the quorum, and its clients’ messages may be lost.',
     steps:
       'Search the logs of both ends for slow consumers and stale connections.\nCheck the network from {{followers}} to {{leader}}: firewall rules, packet loss, MTU.\nIf the network is fine, check whether the follower’s disk is stalled.',
@@ -156,7 +156,7 @@ export default {
   },
   gatewayMissing: {
     title: 'No gateway from {{subject}} to cluster {{cluster}}',
-    evidence: 'Not connected to it: {{servers}}. Servers that are: {{connected}}.',
+    evidence: 'Servers without a gateway to it: {{servers}}. Servers with one: {{connected}}.',
     risk: 'Their clients cannot reach subscribers and streams in {{cluster}}.',
     steps:
       'Check whether the servers of {{cluster}} are running.\nSearch the logs for gateway errors.\nCheck the firewall, DNS and TLS for the gateway port.\nIf {{cluster}} was retired, mute this problem until Conclave stops expecting it, by default after a day.',

@@ -165,7 +165,7 @@ export default {
       '{{name}} has stored more messages than it can have read from {{upstreams}}. This was first seen at {{since}}, and last at {{last}}. Stored again: at least {{messages}}.',
     risk: 'Its consumers process these messages again. No message is missing because of this.',
     steps:
-      'Read the messages that {{name}} stored at these times. The header Nats-Stream-Source has the sequence in the upstream, which goes back where the source began again.\nDelete the repeated messages, if consumers have not processed them yet.\nTo have the server drop such messages, publish with a Nats-Msg-Id, and give {{name}} a duplicate_window that is longer than an outage.',
+      'Read the messages that {{name}} stored at these times. The header Nats-Stream-Source has the sequence in the upstream, which goes back where the source began again.\nFor each message that seems repeated, find its earlier copy and compare the two. Delete the later one only if they are equal and consumers have not processed it yet.\nTo have the server drop such messages, publish with a Nats-Msg-Id, and give {{name}} a duplicate_window that is longer than an outage.',
     avoid: 'Do not create the source or the stream again: it would copy everything that the upstream still has.',
   },
   streamLagging: {
@@ -215,14 +215,14 @@ export default {
       '{{name}} has had no ack for at least {{still}}. Outstanding acks: {{outstanding}} of {{max}}. Redelivered: {{redelivered}}. Unprocessed: {{unprocessed}}.',
     risk: 'Unless a long job or a planned retry is under way, its messages are not being processed. Redeliveries can make it look busy.',
     steps:
-      'No ack has ever arrived. Check that the user of its clients may publish to $JS.ACK.>, and that an importing account imports that subject.\nCheck that its clients are running, and look for errors in their logs.\nLook at the message after its ack floor. If the clients fail on that one, fix them, or have them terminate it.\nIf processing takes longer than ack_wait, raise that with Edit on the consumer’s page, or have the clients send in-progress acks.\nIf the clients do send acks, step down the consumer’s leader.\nLast resort, if no client can process that message: save it and delete it from the stream. It is then lost to every consumer.',
+      'No ack has ever arrived. Check that the user of its clients may publish to $JS.ACK.>, and that an importing account imports that subject.\nCheck that its clients are running, and look for errors in their logs.\nLook at the message after its ack floor. If the clients fail on that one, fix them, or have them terminate it.\nIf processing takes longer than ack_wait, raise that with Edit on the consumer’s page, or have the clients send in-progress acks.\nIf the clients do send acks, step down the consumer’s leader.\nIf no client can process that message, save it and delete it from the stream as a last resort. It is then lost to every consumer.',
     avoid: 'Do not purge the stream or re-create the consumer. Raising max_ack_pending only postpones the stall.',
   },
   consumerUnbound: {
     title_one: '{{subject}} has no subscriber',
     title_other: '{{subject}} have no subscriber',
     evidence:
-      '{{name}} pushes to {{deliverSubject}} and finds no subscription that it may use. Unprocessed: {{unprocessed}}. Held by no client: {{unheld}}.',
+      '{{name}} pushes to {{deliverSubject}} and finds no subscription that it may use. Unprocessed: {{unprocessed}}. Past ack_wait with no client waiting: {{unheld}}.',
     risk: 'No messages are delivered.',
     steps:
       'Check in Clients whether its application is connected.\nIf it is not, start it.\nIf it is, its queue group may differ from the consumer’s deliver_group ({{deliverGroup}}): both must be the same, or both unset. Or its user may not be allowed to subscribe to {{deliverSubject}}.',
@@ -232,7 +232,7 @@ export default {
     title_one: '{{subject}} is delivering nothing, and no pull is waiting',
     title_other: '{{subject}} are delivering nothing, and no pull is waiting',
     evidence:
-      'Nothing was delivered from {{name}} for at least {{still}}. Unprocessed: {{unprocessed}}. Held by no client: {{unheld}}.',
+      'Nothing was delivered from {{name}} for at least {{still}}. Unprocessed: {{unprocessed}}. Past ack_wait with no client waiting: {{unheld}}.',
     risk: 'Its messages are not being processed.',
     steps:
       'Check in Clients whether its application is connected, and start it if not.\nIf it is, its pulls may be refused: look for status 409 or 400 in its log. The next message may be larger than a pull’s max_bytes, or a pull may exceed max_batch or max_expires, or lack its priority group.\nIf it is meant to run only now and then, set io.nats.monitor.no-pulls-after in the consumer’s metadata, for example to 25h.',
@@ -321,7 +321,7 @@ export default {
     title_one: '{{subject}} has lost messages to a stream limit',
     title_other: '{{subject}} have lost messages to a stream limit',
     evidence:
-      'Messages removed before {{name}} had processed them: at least {{lost}} since {{since}}, the latest by {{last}}. The limit that can have removed them is {{limit}}. Still unprocessed or unacknowledged: {{unread}}.',
+      'Messages removed before {{name}} had processed them: at least {{lost}} since {{since}}, the latest at {{last}} or before. The limit that can have removed them is {{limit}}. Still unprocessed or unacknowledged: {{unread}}.',
     risk: 'They cannot be recovered from the stream. More are lost while the consumer stays this far behind.',
     steps:
       'Check that the consumer’s clients are running.\nTo stop the loss, raise {{limit}} with Edit on the stream’s page, if there is room.\nGet the consumer working, or run more clients.\nHave the lost messages published again if they are needed.',
@@ -331,7 +331,7 @@ export default {
     title_one: '{{subject}} has missed messages that were removed',
     title_other: '{{subject}} have missed messages that were removed',
     evidence:
-      'Messages removed before {{name}} had processed them: at least {{lost}} since {{since}}, the latest by {{last}}. Stream setting that can have removed them: {{limit}}',
+      'Messages removed before {{name}} had processed them: at least {{lost}} since {{since}}, the latest at {{last}} or before. Stream setting that can have removed them: {{limit}}',
     risk: 'The consumer never gets them. That may be intended, as when a newer value replaces an older one.',
     steps:
       'Check in Activity whether the stream was purged or messages were deleted.\nOther possible causes are a message’s TTL, a rollup, or a newer message on the same subject.\nIf the consumer needs every message, change that setting, or run more clients.',
@@ -350,7 +350,7 @@ export default {
     title_one: '{{subject}} has messages that reached max_deliver',
     title_other: '{{subject}} have messages that reached max_deliver',
     evidence:
-      'Recently failed messages of {{name}}: at least {{failed}}, the latest by {{last}}. Its max_deliver is {{deliveries}}. Latest known sequences: {{sequences}}',
+      'Recently failed messages of {{name}}: at least {{failed}}, the latest at {{last}} or before. Its max_deliver is {{deliveries}}. Latest known sequences: {{sequences}}',
     risk: 'These messages were not acknowledged, and are not delivered again.',
     steps:
       'Open Failed messages on the consumer’s page. It lists them if Conclave receives the account’s advisories.\nFind in the clients’ logs why they failed.\nOnce that is fixed, publish them again.',
@@ -415,7 +415,7 @@ export default {
     evidence: '{{name}} has {{amount}} deleted sequences between its first and last message. Messages: {{messages}}.',
     risk: 'Tracking them takes memory, and slows down restarts and replicas that catch up.',
     steps:
-      'Look at its oldest messages: a few that stay keep the whole range open.\nRemove or rewrite those, or set max_age.',
+      'Look at its oldest messages. The server tracks every deleted sequence after the first message, so a few old messages are enough to cause this.\nRemove those messages or publish them again, or set max_age.',
     avoid: 'Do not purge a bucket’s oldest messages: they may be current values.',
   },
   streamManySubjects: {

@@ -52,7 +52,7 @@ export default {
     catchingUp: 'catching up',
     paused: 'paused',
     observer: 'Raft observer (cannot be leader)',
-    overrun: 'overrun',
+    overrun: 'overloaded with entries',
     walError: 'log write error',
   },
   index: {
@@ -165,7 +165,7 @@ export default {
     unknownShort: 'gaps',
     peak: 'peak {{amount}}',
     none: 'No lag recorded',
-    dropped: 'history dropped',
+    dropped: 'history no longer kept',
     since: 'Recording since {{time}}.',
     droppedReplicas_one: 'The history of {{count}} replica was dropped to make room for replicas with more lag.',
     droppedReplicas_other: 'The history of {{count}} replicas was dropped to make room for replicas with more lag.',

@@ -12,7 +12,7 @@ export default {
   tags: 'Tags',
   cluster: 'Cluster',
   ghost: 'no server responds as this peer',
-  ghostShort: 'no server',
+  ghostShort: 'no such server',
   nameless: 'peer {{peer}}',
   short: { behind: '{{entries}} behind', leaving: 'lame duck', silent: 'no response {{age}}' },
   responding: '{{have}}/{{of}} responding',
@@ -35,7 +35,7 @@ export default {
   elections: 'Leader history',
   line: {
     none: 'No history yet.',
-    now: 'now (+{{length}})',
+    now: 'now, {{length}} later',
     before: '{{leader}} was leader when monitoring started',
     elected: '{{leader}} was elected',
     seen: '{{leader}} was observed as leader',

@@ -14,7 +14,7 @@ export default {
   muted: 'muted',
   accepted: 'accepted',
   page: {
-    verdict: 'Verdict',
+    verdict: 'Overall health',
     cluster: 'Diagram of the cluster',
     servers: 'Servers and meta group',
     placement: 'Placement',
@@ -32,7 +32,7 @@ export default {
     also: 'Another incident',
   },
   servers: {
-    unnamed: '{{servers}} unnamed',
+    unnamed: '{{servers}} of unknown name',
     responding: '{{responding}}/{{servers}} servers responding.',
     meta: {
       led: 'Meta leader {{leader}}; {{have}}/{{of}} peers up, {{need}} needed.',

@@ -140,7 +140,7 @@ export default {
       '{{name}} 存储的消息多于它可能从 {{upstreams}} 读取的消息。首次发现于 {{since}}，最近一次是 {{last}}。再次存储的消息：至少 {{messages}} 条。',
     risk: '其消费者会再次处理这些消息。不会因此缺少消息。',
     steps:
-      '读取 {{name}} 在这些时间存储的消息。消息头 Nats-Stream-Source 含有上游中的序列号，它在源重新开始的位置会回退。\n如果消费者尚未处理，请删除重复的消息。\n若要让服务器丢弃此类消息，请在发布时带上 Nats-Msg-Id，并为 {{name}} 设置长于中断时间的 duplicate_window。',
+      '读取 {{name}} 在这些时间存储的消息。消息头 Nats-Stream-Source 含有上游中的序列号，它在源重新开始的位置会回退。\n对于每条看似重复的消息，请找到它较早的副本并比较两者。只有两者相同且消费者尚未处理时，才删除较晚的那条。\n若要让服务器丢弃此类消息，请在发布时带上 Nats-Msg-Id，并为 {{name}} 设置长于中断时间的 duplicate_window。',
     avoid: '不要重新创建该源或该流：它会复制上游仍保留的全部消息。',
   },
   streamLagging: {
@@ -187,7 +187,8 @@ export default {
   },
   consumerUnbound: {
     title_other: '{{subject}} 没有订阅者',
-    evidence: '{{name}} 推送到 {{deliverSubject}}，但找不到可用的订阅。未处理：{{unprocessed}}。无人持有：{{unheld}}。',
+    evidence:
+      '{{name}} 推送到 {{deliverSubject}}，但找不到可用的订阅。未处理：{{unprocessed}}。已超过 ack_wait 且没有客户端在等待：{{unheld}}。',
     risk: '不会投递任何消息。',
     steps:
       '在“客户端”中查看其应用是否已连接。\n如果没有，请启动它。\n如果已连接，其队列组可能与消费者的 deliver_group（{{deliverGroup}}）不同：两者必须相同，或都不设置。也可能是其用户无权订阅 {{deliverSubject}}。',
@@ -195,7 +196,8 @@ export default {
   },
   consumerNoPulls: {
     title_other: '{{subject}} 没有投递消息，也没有等待中的拉取',
-    evidence: '{{name}} 至少 {{still}} 没有投递任何消息。未处理：{{unprocessed}}。无人持有：{{unheld}}。',
+    evidence:
+      '{{name}} 至少 {{still}} 没有投递任何消息。未处理：{{unprocessed}}。已超过 ack_wait 且没有客户端在等待：{{unheld}}。',
     risk: '其消息没有得到处理。',
     steps:
       '在“客户端”中查看其应用是否已连接；如果没有，请启动它。\n如果已连接，其拉取可能被拒绝：请在其日志中查找状态 409 或 400。下一条消息可能大于拉取的 max_bytes，拉取也可能超过 max_batch 或 max_expires，或缺少优先级组。\n如果它本就只是偶尔运行，请在消费者的元数据中设置 io.nats.monitor.no-pulls-after，例如 25h。',

@@ -133,7 +133,7 @@ export default {
     unknownShort: '缺口',
     peak: '峰值 {{amount}}',
     none: '没有滞后记录',
-    dropped: '历史已丢弃',
+    dropped: '已不再保留历史',
     since: '自 {{time}} 起记录。',
     droppedReplicas_other: '已丢弃 {{count}} 个副本的历史，以便记录滞后更严重的副本。',
   },

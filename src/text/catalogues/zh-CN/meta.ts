@@ -11,7 +11,7 @@ export default {
   tags: '标签',
   cluster: '集群',
   ghost: '没有服务器以此对等节点身份响应',
-  ghostShort: '无服务器',
+  ghostShort: '无此服务器',
   nameless: '对等节点 {{peer}}',
   short: { behind: '滞后 {{entries}}', leaving: '跛脚鸭', silent: '无响应 {{age}}' },
   responding: '{{have}}/{{of}} 有响应',
@@ -32,7 +32,7 @@ export default {
   elections: '领导者历史',
   line: {
     none: '暂无历史记录。',
-    now: '现在（+{{length}}）',
+    now: '现在，{{length}} 之后',
     before: '{{leader}} 在监控开始时已是领导者',
     elected: '{{leader}} 当选',
     seen: '观察到 {{leader}} 为领导者',

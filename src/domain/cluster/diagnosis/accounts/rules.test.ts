@@ -207,7 +207,7 @@ const cases: readonly RuleCase[] = [
   {
     code: 'userJwtExpired',
     severity: 'P2',
-    says: /have expired \| Users not seen with a new JWT since: ada \(1 in all\)/,
+    says: /have expired \| Users who have not connected with a new JWT yet: ada \(1 in all\)/,
     good: users({ ada: 40_000 }),
     bad: users({ bob: day }),
     repaired: users({ ada: Infinity }),
@@ -235,7 +235,7 @@ const cases: readonly RuleCase[] = [
   {
     code: 'signInsFailing',
     severity: 'P1',
-    says: /is refusing the sign-ins of many users \| At least \d+ refused in the last minute\. Users: u0, u1, u2, u3\./,
+    says: /is refusing the sign-ins of many users \| Sign-ins refused in the last minute: at least \d+\. Users: u0, u1, u2, u3\./,
     good: noRefusals,
     bad: refusing(250, fourUsers),
     unknown: noSurvey,
@@ -248,7 +248,7 @@ const cases: readonly RuleCase[] = [
   {
     code: 'signInsRefused',
     severity: 'P3',
-    says: /^Sign-ins of ada keep being refused \| At least \d+ refused in the last 15.*Addresses: 192\.0\.2\.1\.$/,
+    says: /^Sign-ins of ada keep being refused \| Sign-ins refused in the last 15\smin: at least \d+\..*Addresses: 192\.0\.2\.1\.$/,
     good: noRefusals,
     bad: refusing(1100, () => ({})),
     unknown: noSurvey,

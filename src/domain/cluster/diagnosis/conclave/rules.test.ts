@@ -43,7 +43,7 @@ ruleTable([
   {
     code: 'pollsSlowed',
     severity: 'P3',
-    says: /EVENTS stores every API response \| .* 64.*KiB a minute to it, which is 90.*MiB a day\. Streams are .* old/,
+    says: /EVENTS stores every API response \| .* 64.*KiB a minute to it, which is 90.*MiB a day\. The figures of streams are .* old/,
     good: storing(null),
     bad: storing(true),
     unknown: disconnected,
@@ -75,7 +75,7 @@ ruleTable([
   {
     code: 'pollsFailing',
     severity: 'P3',
-    says: 'Some of Conclave’s polls keep failing | Running, but not responding in time to HEALTHZ: n3.',
+    says: 'Some of Conclave’s polls keep failing | Servers that are running, but do not respond in time to HEALTHZ: n3.',
     good: polled({}),
     bad: polled(withoutN3),
     unknown: disconnected,
@@ -98,7 +98,7 @@ ruleTable([
   {
     code: 'requestsDenied',
     severity: 'advice',
-    says: 'Conclave’s user may not see everything | Denied, or without a response at sign-in: HEALTHZ.',
+    says: 'Conclave’s user may not see everything | Requests that were denied, or got no response when Conclave signed in: HEALTHZ.',
     good: polled({}),
     bad: polled({}, { denied: ['HEALTHZ'] }),
     unknown: three,

@@ -92,7 +92,7 @@ const cases: readonly RuleCase[] = [
   {
     code: 'consumerUnbound',
     severity: 'P2',
-    says: 'APP / S / worker has no subscriber | worker pushes to deliver.here and finds no subscription that it may use. Unprocessed: 40. Held by no client: 0.',
+    says: 'APP / S / worker has no subscriber | worker pushes to deliver.here and finds no subscription that it may use. Unprocessed: 40. Past ack_wait with no client waiting: 0.',
     good: consumer({ waiting: 0, pushBound: true }, push),
     bad: consumer(left, push),
     unknown,
@@ -105,7 +105,7 @@ const cases: readonly RuleCase[] = [
   {
     code: 'consumerNoPulls',
     severity: 'P3',
-    says: /\| Nothing was delivered from worker for at least 5\smin\. Unprocessed: 40\. Held by no client: 0\.$/,
+    says: /\| Nothing was delivered from worker for at least 5\smin\. Unprocessed: 40\. Past ack_wait with no client waiting: 0\.$/,
     good,
     bad: consumer(left),
     unknown,
