@@ -155,6 +155,7 @@ test('through oauth2-proxy', async ({ page, team }) => {
     `--client-secret-file=${provider.secretFile}`,
     `--cookie-secret=${randomBytes(16).toString('hex')}`,
     '--cookie-secure=false',
+    '--prompt=consent',
   ]);
   await waitFor(() => fetch(`${url}/ping`), { what: 'oauth2-proxy' });
   const role = (name: string) => expect(page.getByText(name).first()).toBeVisible(minutes);

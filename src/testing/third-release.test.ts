@@ -112,14 +112,14 @@ it('a single sign-on of the third release is confirmed with its stored tokens', 
   const { issuer, clientId, accessToken, refreshToken } = secrets.provider;
   const person = { name: 'developer@example.com', groups: ['dev'] };
   const refresh = vi.fn((tokens: object) => Promise.resolve(ok({ tokens })));
-  const provider = { refresh, identify: () => Promise.resolve(ok(person)) } as unknown as IdentityProvider;
+  const provider = { refresh, identify: () => Promise.resolve(ok({ person })) } as unknown as IdentityProvider;
   const cookies = browserTokens(join(folder, 'state'));
   const sessions = new ProviderSessions(`${issuer}/ ${clientId}`, provider, cookies, recordingTerminal().terminal);
 
   const cookie = secrets.cookies.singleSignOn;
   expect(readGrant((await cookies.noteOf(cookie))!)).toEqual({ by: 'oidc', name: person.name, subject: 'developer' });
   expect(await sessions.personOf(cookie)).toEqual(ok(person));
-  expect(refresh.mock.calls).toEqual([[{ subject: 'developer', accessToken, refreshToken }]]);
+  expect(refresh.mock.calls).toEqual([[{ subject: 'developer', accessToken, refreshToken }, expect.any(Number)]]);
 });
 
 describe('a script of the third release gets the same from', () => {

@@ -10,7 +10,7 @@ import type { Secrets } from './secrets';
 import type { Site } from './site';
 
 /** Says whom a grant lets in now. */
-type PersonOf = (grant: Grant, token: string) => Decision<Person> | Promise<Decision<Person>>;
+export type PersonOf = (grant: Grant, token: string) => Decision<Person> | Promise<Decision<Person>>;
 
 /** The browsers that people have signed in. Each has one cookie, whichever way it signed in. */
 export class BrowserSessions {
@@ -22,11 +22,20 @@ export class BrowserSessions {
     private readonly log: Pick<AccessLog, 'signedIn'>,
   ) {}
 
-  async admit(request: IncomingMessage, personOf: PersonOf): Promise<Decision<Admission>> {
+  /** `beforeSignOut` can still read what is enclosed with the cookie. */
+  async admit(
+    request: IncomingMessage,
+    personOf: PersonOf,
+    beforeSignOut?: (token: string) => Promise<void>,
+  ): Promise<Decision<Admission>> {
     for (const token of this.site.cookies(request)) {
       const decision = await admitWhile(token, () => this.#personOf(token, personOf));
       if (decision === null) continue;
-      const signOut = () => this.tokens.useUp(token).then(() => this.site.cookie('', 0));
+      const signOut = async () => {
+        await beforeSignOut?.(token);
+        await this.tokens.useUp(token);
+        return this.site.cookie('', 0);
+      };
       if (decision.ok) return ok({ ...decision.value, signOut });
       const suspended = decision.error.status === 401 ? null : await this.#grantOf(token);
       return suspended === null ? decision : err({ ...decision.error, session: { name: suspended.name, signOut } });

@@ -24,6 +24,7 @@ export const accessOptions = {
   'oidc-client-secret-file': text,
   'oidc-ca': text,
   'oidc-scopes': text,
+  'oidc-auth-params': text,
   'oidc-name-claim': text,
   'oidc-groups-claim': text,
   'proxy-from': { ...text, multiple: true },
@@ -57,6 +58,7 @@ Single sign-on with OpenID Connect, which needs --url and --auth-roles (docs/ope
   --oidc-client-id ID         with --oidc-client-secret-file FILE, unless the client is public
   --oidc-ca FILE              the provider's private CA
   --oidc-scopes LIST          default: those of "email profile groups offline_access" that the provider lists
+  --oidc-auth-params QUERY    further parameters of a sign-in, such as prompt=consent
   --oidc-name-claim NAME      default email
   --oidc-groups-claim NAME    default groups
 

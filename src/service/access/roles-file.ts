@@ -54,6 +54,18 @@ export function personByRoles(named: NamedPerson, watched: RolesFile, { cluster 
   return rights === undefined ? err(noRole(named.name)) : ok({ name: named.name, ...rights });
 }
 
+/** Whether a line gives them a role in any cluster. */
+export function hasLineFor({ name, groups }: NamedPerson, entries: Entries<RolesLine>): boolean {
+  const isOwn = ({ strict }: RolesLine) => strict === strictName(name);
+  return (
+    [...entries.values()].some(isOwn) || ['*', ...groups.map((group) => `@${group}`)].some((key) => entries.has(key))
+  );
+}
+
+export function hasGroupLines(entries: Entries<RolesLine>): boolean {
+  return [...entries.keys()].some((name) => name.startsWith('@'));
+}
+
 /**
  * A person's own line counts, even if it gives less than their groups. Without one they get the role of their groups,
  * but no more than any line allows that was probably meant for them.

@@ -4,13 +4,36 @@ import { isOutsideName, type NamedPerson } from '../access/roles-file';
 import type { OidcSetup } from './oidc-setup';
 
 export type ProviderClaims = Readonly<Record<string, unknown>>;
-type ClaimNames = Pick<OidcSetup, 'nameClaim' | 'groupsClaim'>;
+export type ClaimNames = Pick<OidcSetup, 'nameClaim' | 'groupsClaim'>;
+
+/** The name or the groups in an ID token, if the UserInfo endpoint does not repeat them. */
+export interface KeptClaims {
+  readonly claims: ProviderClaims;
+  /** When that token expires (ms since 1970). */
+  readonly expiresAt: number;
+}
 
 export function hasNameAndGroups(claims: ProviderClaims, { nameClaim, groupsClaim }: ClaimNames): boolean {
   return [nameClaim, groupsClaim].every((name) => claimAt(claims, name) !== undefined);
 }
 
-/** Fails with a sentence for the log. */
+/**
+ * What a session must remember, because a refresh need not bring a new ID token. A claim that UserInfo has sent is not
+ * kept, so that its absence there later means that it is gone.
+ */
+export function claimsToKeep(
+  idToken: KeptClaims | null,
+  userInfo: ProviderClaims,
+  { nameClaim, groupsClaim }: ClaimNames,
+): KeptClaims | null {
+  if (idToken === null) return null;
+  const kept = [nameClaim, groupsClaim]
+    .map((name) => [name, claimAt(idToken.claims, name)] as const)
+    .filter(([name, value]) => value !== undefined && claimAt(userInfo, name) === undefined);
+  return kept.length === 0 ? null : { claims: Object.fromEntries(kept), expiresAt: idToken.expiresAt };
+}
+
+/** Fails with sentences for the log. */
 export function personInClaims(
   claims: ProviderClaims,
   { nameClaim, groupsClaim }: ClaimNames,
@@ -23,13 +46,16 @@ export function personInClaims(
   // Otherwise anyone could enter the address of an administrator. Some providers send the flag as text.
   const verified = claims['email_verified'];
   if (nameClaim === 'email' && (verified === false || verified === 'false'))
-    return err(`The provider has not verified the address ${name}.`);
+    return err(`The provider has not verified the address ${name}. ${unverifiedAdvice}`);
   const groups = [claimAt(claims, groupsClaim)].flat().filter((group) => typeof group === 'string');
   return ok({ name: name.normalize(), groups: groups.map((group) => group.normalize()) });
 }
 
+const unverifiedAdvice =
+  'Its claim "email_verified" is false. Mark the address as verified at the provider, or set --oidc-name-claim to a claim that people cannot choose, such as sub. authentik sends false for everyone until its scope mapping for "email" is changed. See docs/operate/identity-providers.md.';
+
 /** By its own name, which may be a URL, or by a path such as `realm_access.roles`. */
-function claimAt(claims: ProviderClaims, name: string): unknown {
+export function claimAt(claims: ProviderClaims, name: string): unknown {
   return (
     claims[name] ?? name.split('.').reduce<unknown>((part, key) => (isRecord(part) ? part[key] : undefined), claims)
   );

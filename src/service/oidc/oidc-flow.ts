@@ -79,11 +79,11 @@ export class OidcFlow {
     if (!pending) return fail('It was started in another browser, before a restart, or more than 15 minutes ago.');
     const issued = await provider.redeem(target.search, pending);
     if (!issued.ok) return fail(issued.error.text);
-    const person = await provider.identify(issued.value);
-    if (!person.ok) return fail(person.error.text);
+    const identified = await provider.identify(issued.value, null);
+    if (!identified.ok) return fail(identified.error.text);
     const { tokens } = issued.value;
-    const grant = { by: 'oidc', name: person.value.name, subject: tokens.subject } as const;
-    const cookie = await browsers.start(request, grant, sessions.begin(person.value, tokens));
+    const grant = { by: 'oidc', name: identified.value.person.name, subject: tokens.subject } as const;
+    const cookie = await browsers.start(request, grant, sessions.begin(identified.value, tokens));
     await browsers.end(pending.earlier);
     return ok({ to: returnTo, cookies: [cookie, site.cookie('', 0, 'oidc'), site.cookie('', 0, 'oidc-failure')] });
   }

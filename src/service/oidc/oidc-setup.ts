@@ -17,6 +17,8 @@ export interface OidcSetup {
   readonly proxyFor: (url: URL) => Result<URL | null, StartFailure>;
   /** `null`: the usual ones, as far as the provider lists them. */
   readonly scopes: readonly string[] | null;
+  /** Added to the request with which a browser is sent to the provider. */
+  readonly parameters: Readonly<Record<string, string>>;
   readonly nameClaim: string;
   readonly groupsClaim: string;
   readonly roles: RolesFile;
@@ -34,6 +36,8 @@ export function readOidcSetup(
       problem: '--oidc-issuer must be an https:// address without a user, a query or "/.well-known/".',
       next: 'Give the "issuer" of the provider\'s /.well-known/openid-configuration, exactly as it stands there.',
     });
+  const parameters = readParameters(flags['oidc-auth-params']);
+  if (!parameters.ok) return parameters;
   const caFile = flags['oidc-ca'];
   const ofSystem = ok(caFile === undefined ? systemCas(env) : []);
   const setup: OidcSetup = {
@@ -42,7 +46,8 @@ export function readOidcSetup(
     clientSecret: () => readSecret(flags, 'oidc-client-secret-file'),
     cas: () => (caFile === undefined ? ofSystem : readCas(caFile)),
     proxyFor: (url) => proxyFor(url, env),
-    scopes: flags['oidc-scopes']?.match(/[^\s,]+/g) ?? null,
+    scopes: flags['oidc-scopes']?.match(/[^\s,;]+/g) ?? null,
+    parameters: parameters.value,
     nameClaim: flags['oidc-name-claim'] ?? 'email',
     groupsClaim: flags['oidc-groups-claim'] ?? 'groups',
     roles,
@@ -54,6 +59,24 @@ export function readOidcSetup(
 function isIssuer({ href, origin, pathname, protocol, hostname }: URL): boolean {
   const isSafe = protocol === 'https:' || isLoopback(hostname);
   return isSafe && href === origin + pathname && !pathname.includes('/.well-known/');
+}
+
+/** These decide where the response goes and how it is checked. */
+const ownParameter = /^(client_id|redirect_uri|response_\w+|request(_uri)?|scope|state|nonce|code_challenge\w*)$/;
+
+function readParameters(query: string | undefined): Result<OidcSetup['parameters'], StartFailure> {
+  if (query !== undefined && !query.split('&').every((pair) => /^[\w.-]+=[^=]+$/.test(pair)))
+    return err({
+      problem: '--oidc-auth-params must be of the form NAME=VALUE&NAME=VALUE.',
+      next: "Give one such as 'access_type=offline&prompt=consent'. Write a = within a value as %3D.",
+    });
+  const parameters = Object.fromEntries(new URLSearchParams(query));
+  const own = Object.keys(parameters).find((name) => ownParameter.test(name));
+  if (own === undefined) return ok(parameters);
+  return err({
+    problem: `--oidc-auth-params cannot set ${own}, which Conclave decides itself.`,
+    next: 'Remove it. The scopes follow --oidc-scopes, and the redirect URI follows --url.',
+  });
 }
 
 function readCas(path: string): Result<readonly string[], StartFailure> {

@@ -1,7 +1,7 @@
 import { oidcPaths } from '../../domain/session/access/sign-in';
 import { err } from '../../lib/result';
 import type { WayIn } from '../access/admission';
-import type { BrowserSessions } from '../access/browser-sessions';
+import type { BrowserSessions, PersonOf } from '../access/browser-sessions';
 import { providerRefusals } from '../access/refusals';
 import { personByRoles } from '../access/roles-file';
 import type { Site } from '../access/site';
@@ -30,13 +30,14 @@ export function openOidc(
     );
   });
   const admit: WayIn['admit'] = async (request, place) => {
-    const decision = await browsers.admit(request, async ({ by, name }, cookie) => {
+    const personOf: PersonOf = async ({ by, name }, cookie) => {
       if (by !== 'oidc') return null;
       const named = await sessions.personOf(cookie);
       return named.ok
         ? personByRoles(named.value, setup.roles, place)
         : err({ ...providerRefusals[named.error], person: name });
-    });
+    };
+    const decision = await browsers.admit(request, personOf, (cookie) => sessions.revoke(cookie));
     const failure = flow.failureOf(request);
     return decision?.ok === true || failure === undefined ? decision : err(providerRefusals[failure]);
   };

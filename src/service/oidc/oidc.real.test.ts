@@ -4,7 +4,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { makeTemporaryFolder } from '../../../scripts/cluster/folder.mjs';
 import { choosePort, releasePort } from '../../../scripts/cluster/ports.mjs';
 import { systemClock } from '../../engine/system-clock';
-import { finishSignIn, startProvider } from '../../testing/identity-provider';
+import { finishSignIn, startProvider, usualBehaviour } from '../../testing/identity-provider';
 import { recordingTerminal } from '../../testing/monitored-cluster';
 import { valueOf } from '../../testing/nats-home';
 import { generateCluster } from '../../testing/scripted-server/cluster';
@@ -63,7 +63,7 @@ beforeAll(async () => {
 }, patient.timeout);
 
 beforeEach(() => {
-  Object.assign(provider.behaviour, { isDown: false, refreshes: true, idToken: {} });
+  Object.assign(provider.behaviour, usualBehaviour());
   provider.people.set('ann', { groups: ['dev'] });
   skipped += confirmation.every;
 });

@@ -8,7 +8,7 @@ import { RecentKeys } from '../log/recent-keys';
 import { errorCode } from '../state/files';
 import { parseJson } from '../state/json-file';
 import type { Terminal } from '../terminal';
-import type { IdentityProvider, ProviderTokens } from './provider';
+import type { Identified, IdentityProvider, ProviderTokens } from './provider';
 import type { ProviderFault } from './provider-fault';
 
 /** A session that is in use is confirmed this often, and lets no one in once that has failed for so long (ms). */
@@ -19,10 +19,14 @@ const sessionSchema = v.object({
   registration: v.string(),
   person: v.object({ name: v.string(), groups: v.pipe(v.array(v.string()), v.readonly()) }),
   tokens: v.object({ subject: v.string(), accessToken: v.string(), refreshToken: v.nullable(v.string()) }),
+  kept: v.nullish(v.object({ claims: v.record(v.string(), v.unknown()), expiresAt: v.number() }), null),
   startedAt: v.number(),
   confirmedAt: v.number(),
 });
 type ProviderSession = v.InferOutput<typeof sessionSchema>;
+
+const noRefreshToken =
+  'The identity provider gave no refresh token, so this sign-in ends with its access token. Allow the client the scope offline_access. Some providers also need --oidc-auth-params prompt=consent, and Google needs access_type=offline&prompt=consent there.';
 
 /** Keeps each sign-in in step with the provider. Its tokens are enclosed with the browser's cookie. */
 export class ProviderSessions {
@@ -39,14 +43,15 @@ export class ProviderSessions {
   ) {}
 
   /** The enclosure of a new session. */
-  begin(person: NamedPerson, tokens: ProviderTokens): string {
-    if (tokens.refreshToken === null)
-      this.#warn('The identity provider gave no refresh token, so this sign-in ends with its access token.');
+  begin({ person, kept, doubts }: Identified, tokens: ProviderTokens): string {
+    if (tokens.refreshToken === null) this.#warn(noRefreshToken);
+    for (const doubt of doubts) this.#warn(doubt);
     const now = Date.now();
     const session: ProviderSession = {
       registration: this.registration,
       person,
       tokens,
+      kept,
       startedAt: now,
       confirmedAt: now,
     };
@@ -65,6 +70,16 @@ export class ProviderSessions {
     return ageOf(session) < confirmation.lasts ? ok(session.person) : err('providerDown');
   }
 
+  /** For a sign-out, which does not wait for the provider. */
+  async revoke(cookie: string): Promise<void> {
+    const session = await this.#read(cookie);
+    if (session === null) return;
+    void this.provider.revoke(session.tokens).then((revoked) => {
+      if (!revoked.ok)
+        this.#warn(`The identity provider has not revoked the token of ${session.person.name}. ${revoked.error.text}`);
+    });
+  }
+
   #startConfirming(cookie: string): void {
     if (this.#confirming.has(cookie) || !this.#attempts.isNew(cookie, Date.now())) return;
     const confirming = this.#confirm(cookie)
@@ -76,14 +91,15 @@ export class ProviderSessions {
   async #confirm(cookie: string): Promise<void> {
     const before = await this.#read(cookie);
     if (before === null) return;
-    const issued = await this.provider.refresh(before.tokens);
+    const issued = await this.provider.refresh(before.tokens, before.startedAt);
     if (!issued.ok) return this.#failed(cookie, before, issued.error);
     // At once, because the earlier refresh token may be used up.
     const session = { ...before, tokens: issued.value.tokens };
     await this.#write(cookie, session);
-    const person = await this.provider.identify(issued.value);
-    if (!person.ok) return this.#failed(cookie, session, person.error);
-    await this.#write(cookie, { ...session, person: person.value, confirmedAt: Date.now() });
+    const identified = await this.provider.identify(issued.value, before.kept);
+    if (!identified.ok) return this.#failed(cookie, session, identified.error);
+    const { person, kept } = identified.value;
+    await this.#write(cookie, { ...session, person, kept, confirmedAt: Date.now() });
   }
 
   async #failed(

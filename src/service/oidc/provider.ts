@@ -2,12 +2,16 @@ import * as client from 'openid-client';
 import type { DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import type { NamedPerson } from '../access/roles-file';
-import { hasNameAndGroups, personInClaims, type ProviderClaims } from './claims';
+import { doubtsAbout } from './claim-doubts';
+import { claimsToKeep, hasNameAndGroups, personInClaims, type KeptClaims, type ProviderClaims } from './claims';
 import type { OidcSetup } from './oidc-setup';
-import { faultOfProvider, type ProviderFault } from './provider-fault';
+import { faultOfProvider, faultOfUserInfo, type ProviderFault } from './provider-fault';
 import { orThrow, providerFetch } from './provider-fetch';
+import { habitsOf } from './provider-habits';
+import { SharedTokens } from './shared-tokens';
 
-const timeoutSeconds = 5;
+/** A refresh that is given up may still use up its token and so end the session. A discovery can be repeated. */
+const timeoutSeconds = { discovery: 5, other: 30 } as const;
 /** Anyone can start a sign-in, and must not cause a request each time (ms). */
 const discoveryLasts: DurationMs = 5000;
 const usualScopes = ['email', 'profile', 'groups', 'offline_access'];
@@ -25,40 +29,50 @@ export interface ProviderTokens {
   readonly refreshToken: string | null;
 }
 
-interface Issued {
+export interface Issued {
   readonly tokens: ProviderTokens;
-  /** Of the ID token, if there is one. */
-  readonly claims: ProviderClaims;
+  /** `null`: the response had none, which a refresh may do. */
+  readonly idToken: KeptClaims | null;
 }
 
-type Asked<T> = Promise<Result<T, ProviderFault>>;
+export interface Identified {
+  readonly person: NamedPerson;
+  readonly kept: KeptClaims | null;
+  /** For the log, at a sign-in. */
+  readonly doubts: readonly string[];
+}
+
+export type Asked<T> = Promise<Result<T, ProviderFault>>;
 
 /** All requests to the identity provider. */
 export class IdentityProvider {
   #discovery: { readonly at: number; readonly config: Promise<client.Configuration> } | null = null;
+  readonly #shared = new SharedTokens();
 
   constructor(
     private readonly setup: OidcSetup,
     private readonly callback: string,
   ) {}
 
-  check(): Asked<null> {
-    return this.#ask(() => Promise.resolve(null));
+  /** Fails if the provider cannot be used. */
+  check(): Asked<client.Configuration> {
+    return this.#ask((config) => Promise.resolve(config));
   }
 
   /** `isAfresh`: the provider is to ask who it is, even if it has a session. */
   signInUrl({ state, nonce, verifier }: FlowSecrets, isAfresh: boolean): Asked<URL> {
     return this.#ask(async (config) => {
-      const listed = config.serverMetadata().scopes_supported ?? ['email', 'profile'];
-      const scopes = this.setup.scopes ?? usualScopes.filter((scope) => listed.includes(scope));
+      const { parameters } = this.setup;
+      const prompts = `${isAfresh ? 'login' : ''} ${parameters['prompt'] ?? ''}`.match(/\S+/g);
       return client.buildAuthorizationUrl(config, {
+        ...parameters,
         redirect_uri: this.callback,
-        scope: [...new Set(['openid', ...scopes])].join(' '),
+        scope: [...new Set(['openid', ...(this.setup.scopes ?? scopesFor(config.serverMetadata()))])].join(' '),
         state,
         nonce,
         code_challenge: await client.calculatePKCECodeChallenge(verifier),
         code_challenge_method: 'S256',
-        ...(isAfresh && { prompt: 'login' }),
+        ...(prompts !== null && { prompt: [...new Set(prompts)].join(' ') }),
       });
     });
   }
@@ -67,26 +81,56 @@ export class IdentityProvider {
   redeem(query: string, { state, nonce, verifier }: FlowSecrets): Asked<Issued> {
     return this.#ask(async (config) => {
       const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier };
-      return issuedIn(await client.authorizationCodeGrant(config, new URL(this.callback + query), checks), null);
+      const issued = issuedIn(
+        await client.authorizationCodeGrant(config, new URL(this.callback + query), checks),
+        null,
+      );
+      if (sharesTokens(config) && issued.tokens.refreshToken !== null) this.#shared.signedIn(issued.tokens);
+      return issued;
     });
   }
 
-  refresh(tokens: ProviderTokens): Asked<Issued> {
-    const { refreshToken } = tokens;
-    if (refreshToken === null) return Promise.resolve(ok({ tokens, claims: {} }));
-    return this.#ask(async (config) => issuedIn(await client.refreshTokenGrant(config, refreshToken), tokens));
+  /** `startedAt`: when the session began. */
+  async refresh(tokens: ProviderTokens, startedAt: number): Asked<Issued> {
+    if (tokens.refreshToken === null) return ok({ tokens, idToken: null });
+    const found = await this.check();
+    if (!found.ok) return found;
+    const ask = (used: ProviderTokens) =>
+      this.#ask(async (config) => issuedIn(await client.refreshTokenGrant(config, used.refreshToken ?? ''), used));
+    return sharesTokens(found.value) ? this.#shared.refresh({ tokens, startedAt }, ask) : ask(tokens);
   }
 
-  /** Asks the UserInfo endpoint for what the ID token lacks. */
-  async identify({ tokens, claims }: Issued): Asked<NamedPerson> {
-    const more = await this.#ask<ProviderClaims>(async (config) =>
-      hasNameAndGroups(claims, this.setup) || config.serverMetadata().userinfo_endpoint === undefined
-        ? {}
-        : client.fetchUserInfo(config, tokens.accessToken, tokens.subject),
-    );
-    if (!more.ok) return more;
-    const person = personInClaims({ ...claims, ...more.value }, this.setup);
-    return person.ok ? person : err({ isDenial: true, text: person.error });
+  /** Does nothing if the provider offers no revocation, or if the person's other sessions use the same token. */
+  revoke({ refreshToken }: ProviderTokens): Asked<null> {
+    return this.#ask(async (config) => {
+      if (refreshToken !== null && config.serverMetadata().revocation_endpoint !== undefined && !sharesTokens(config))
+        await client.tokenRevocation(config, refreshToken, { token_type_hint: 'refresh_token' });
+      return null;
+    });
+  }
+
+  /** Asks the UserInfo endpoint for what a new ID token lacks. `earlier` stands in if there is none. */
+  async identify({ tokens, idToken }: Issued, earlier: KeptClaims | null): Asked<Identified> {
+    const isComplete = idToken !== null && hasNameAndGroups(idToken.claims, this.setup);
+    const userInfo = isComplete ? ok({}) : await this.#userInfo(tokens);
+    if (!userInfo.ok) return userInfo;
+    const kept = claimsToKeep(idToken ?? earlier, userInfo.value, this.setup);
+    if (idToken === null && kept !== null && Date.now() >= kept.expiresAt) {
+      const names = Object.keys(kept.claims).join('" and "');
+      const text = `Its ID token has expired, and only that token held "${names}". Have the provider renew the ID token, or send the same at its UserInfo endpoint.`;
+      return err({ isDenial: true, text });
+    }
+    const claims = { ...(idToken ?? kept)?.claims, ...userInfo.value };
+    const person = personInClaims(claims, this.setup);
+    if (!person.ok) return err({ isDenial: true, text: person.error });
+    return ok({ person: person.value, kept, doubts: doubtsAbout(claims, person.value, this.setup) });
+  }
+
+  async #userInfo({ accessToken, subject }: ProviderTokens): Asked<ProviderClaims> {
+    const found = await this.check();
+    if (!found.ok) return found;
+    if (found.value.serverMetadata().userinfo_endpoint === undefined) return ok({});
+    return client.fetchUserInfo(found.value, accessToken, subject).then(ok, (error) => err(faultOfUserInfo(error)));
   }
 
   async #ask<T>(request: (config: client.Configuration) => Promise<T>): Asked<T> {
@@ -101,13 +145,28 @@ export class IdentityProvider {
 
   async #discover(): Promise<client.Configuration> {
     const { issuer, clientId, clientSecret } = this.setup;
-    return client.discovery(issuer, clientId, undefined, authentication(orThrow(clientSecret())), {
+    const config = await client.discovery(issuer, clientId, undefined, authentication(orThrow(clientSecret())), {
       [client.customFetch]: providerFetch(this.setup),
-      timeout: timeoutSeconds,
+      timeout: timeoutSeconds.discovery,
       // oxlint-disable-next-line typescript/no-deprecated -- marked only as a warning; such an issuer is on this machine
       execute: issuer.protocol === 'http:' ? [client.allowInsecureRequests] : [],
     });
+    // The library would accept the people of every organisation that uses Entra ID.
+    if (config.serverMetadata().issuer.includes('{tenantid}'))
+      throw new Error('this issuer stands for all tenants of Entra ID. Put the ID of your tenant into --oidc-issuer');
+    config.timeout = timeoutSeconds.other;
+    return config;
   }
+}
+
+function scopesFor(metadata: client.ServerMetadata): readonly string[] {
+  const listed = metadata.scopes_supported ?? ['email', 'profile'];
+  const { hasOfflineTokens } = habitsOf(metadata);
+  return usualScopes.filter((scope) => listed.includes(scope) && !(scope === 'offline_access' && hasOfflineTokens));
+}
+
+function sharesTokens(config: client.Configuration): boolean {
+  return habitsOf(config.serverMetadata()).hasOneTokenPerPerson;
 }
 
 /** In the body if possible, because providers disagree on how the header is encoded. */
@@ -129,5 +188,6 @@ function issuedIn(
   if (subject === undefined || (claims?.sub ?? subject) !== subject)
     throw new Error('the ID token is of another person');
   const refreshToken = response.refresh_token ?? earlier?.refreshToken ?? null;
-  return { tokens: { subject, accessToken: response.access_token, refreshToken }, claims: claims ?? {} };
+  const idToken = claims === undefined ? null : { claims, expiresAt: claims.exp * 1000 };
+  return { tokens: { subject, accessToken: response.access_token, refreshToken }, idToken };
 }
