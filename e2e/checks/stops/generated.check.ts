@@ -106,7 +106,10 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
     await waitFor(isFound, { what: 'the verification has found the damage', ...patient, intervalMs: 2000 });
   }
 
-  /** A no can become a yes, as when an election ends. So if only the second says yes, the first is asked again. */
+  /**
+   * A no can become a yes, as when an election ends. A yes can become a no while a stalled route is only beginning to
+   * hold replicas back. So if the two differ in such a way, the first is asked again.
+   */
   async function askBoth(one: StopCase, isSafe: boolean) {
     const [first, second] = one.first === 'page' ? [askers.page, askers.command] : [askers.command, askers.page];
     const answers: (Answer & { seconds: number })[] = [];
@@ -118,7 +121,8 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
       const mayComeLate = !lab.hasAccess && one.fault.kind === 'cut' && one.target === home && asker === askers.command;
       const answer = await asker.ask(one, isSafe || last?.isYes || mayComeLate ? secondsForYes : secondsForNo);
       answers.push({ ...answer, seconds: Math.round((Date.now() - begun) / 1000) });
-      if (last !== undefined && (last.isYes || !answer.isYes)) break;
+      if (last === undefined) continue;
+      if (last.isYes === answer.isYes || (last.isYes && one.fault.kind !== 'held')) break;
     }
     return answers;
   }
@@ -144,7 +148,7 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
         ? [`a yes that is not safe: ${said(answers.filter(({ isYes }) => isYes))}`]
         : []),
     ];
-    const isStopped = before.isYes || last.isYes;
+    const isStopped = answers.some(({ isYes }) => isYes);
     if (isStopped) {
       await cluster[one.stop](one.target);
       breaches.push(...(await lab.harmAfterStop(one)));
