@@ -134,7 +134,7 @@ export default {
     local: 'Local time',
     apply: 'Show',
     fault: {
-      time: 'Enter a time such as 03:10 or 2026-11-21 03:10.',
+      time: 'Enter a time such as 03:10, 03:10-03:40 or 2026-11-21 03:10 +0100, or paste a line of a log.',
       order: 'The end must be after the start.',
       future: 'This time is in the future.',
     },
