@@ -33,7 +33,8 @@ export default {
     signIns: 'Sign-ins should succeed',
     servers: 'All known servers should run and respond',
     health: 'Servers should pass their own health checks',
-    redundancy: 'JetStream should run on at least three servers, and survive the loss of any one',
+    redundancy:
+      'JetStream should run on at least three servers, and survive the loss of any one server, zone or cluster',
     versions: 'No server should run a version that is known to lose data',
     uniformity: 'Servers should have the same version and settings',
     names: 'Names of servers, clusters and domains should be unique and have no spaces',
@@ -114,6 +115,13 @@ export default {
       risk: 'Every restart is an outage.',
       steps:
         'Back up the streams. A standalone server that joins a cluster deletes its streams about 30 seconds after its start.\nRun a cluster of three or five servers, restore the streams there, and give them three replicas. On an edge leaf node, one server may be intended.',
+    },
+    metaInOnePlace: {
+      title: 'The meta group does not tolerate losing one cluster or zone',
+      evidence: 'Without the cluster or zone of these servers, the other peers of the meta group have no quorum.',
+      risk: 'While that place is down or cut off, no stream or consumer can be created, changed or moved anywhere. Streams that keep their own quorum go on working.',
+      steps:
+        'Open Failure impact to see what each cluster and zone takes with it.\nSpread the JetStream servers over at least three places, with fewer than half of them in each. With only two places, give each its own JetStream domain, and join them as leaf nodes.',
     },
     spaceInName: {
       title: 'A name contains a space',

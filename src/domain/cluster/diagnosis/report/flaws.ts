@@ -3,14 +3,22 @@ import type { ServerName } from '../../../base/ids';
 import type { ListenerFacts, VarzReply } from '../../../replies/servers';
 import { failureGroups } from '../../model/failure-groups';
 import { metaFailureGroups } from '../../model/resilience';
-import { criticalVoters } from '../../model/usable-votes';
+import { criticalVoters, stopsWithout } from '../../model/usable-votes';
+import { zoneKinds } from '../../model/zones';
 import type { Severity } from '../finding';
 import type { RuleSources } from '../rule-input';
 import type { ReadinessItemId } from './items';
 
 /** What is wrong with a set-up, but is no incident, and so appears only in the report. */
 export interface SetupFlaw {
-  readonly code: 'anonymousListener' | 'anonymousAccepted' | 'noTls' | 'fewServers' | 'criticalServer' | 'spaceInName';
+  readonly code:
+    | 'anonymousListener'
+    | 'anonymousAccepted'
+    | 'noTls'
+    | 'fewServers'
+    | 'criticalServer'
+    | 'metaInOnePlace'
+    | 'spaceInName';
   readonly severity: Severity;
   readonly servers: readonly ServerName[];
   readonly listeners?: readonly string[];
@@ -55,6 +63,7 @@ export function flawsOf(
     return [
       ...(servers.length === 0 ? [] : [{ code: 'fewServers', severity: 'P3', servers } as const]),
       ...(critical.length === 0 ? [] : [{ code: 'criticalServer', severity: 'P2', servers: critical } as const]),
+      ...metaInOnePlace(model),
     ];
   }
   if (id !== 'names') return [];
@@ -70,6 +79,18 @@ export function flawsOf(
 function criticalThroughFlaws({ metas, servers, streams }: RuleSources['model']): readonly ServerName[] {
   const groups = [...metaFailureGroups([...metas.values()], [...servers.values()]), ...failureGroups(streams)];
   return [...new Set(groups.filter(({ flaws }) => flaws !== undefined).flatMap(criticalVoters))].sort(compareNames);
+}
+
+/** The clusters and zones that a meta group cannot spare, although it reaches beyond them. */
+function metaInOnePlace({ metas, servers }: RuleSources['model']): readonly SetupFlaw[] {
+  const groups = metaFailureGroups([...metas.values()], [...servers.values()]);
+  const isIndispensable = (place: ReadonlySet<ServerName>) =>
+    groups.some((group) => stopsWithout(group, place) && group.voters.some((server) => !place.has(server)));
+  const found = zoneKinds([...servers.values()])
+    .flatMap(({ zones }) => zones.map((zone) => zone.servers))
+    .filter((place) => place.length > 1 && isIndispensable(new Set(place)));
+  const named = [...new Set(found.flat())].sort(compareNames);
+  return named.length === 0 ? [] : [{ code: 'metaInOnePlace', severity: 'advice', servers: named }];
 }
 
 function listenerFlaw(

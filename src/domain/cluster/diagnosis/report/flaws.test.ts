@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { aCluster } from '../../../../testing/builders';
+import { modelOf } from '../../../../testing/replay';
+import { sourcesOf } from '../../../../testing/rule-sources';
+import { emptyFacts } from '../../facts/facts';
+import { flawsOf } from './flaws';
+
+function redundancyOf(servers: readonly object[]) {
+  const cluster = servers.reduce(
+    (built: ReturnType<typeof aCluster>, spec, at) => built.withServer(`n${at + 1}`, spec),
+    aCluster(),
+  );
+  const flaws = flawsOf('redundancy', sourcesOf(modelOf(cluster.poll(0), 100), emptyFacts()), null);
+  return flaws.map(({ code, servers: named }) => `${code} ${named.join()}`);
+}
+
+const inClusters = (names: string) => names.split(' ').map((cluster) => ({ cluster }));
+const inZones = (names: string) => names.split(' ').map((zone) => ({ tags: [`az:${zone}`] }));
+
+it.each([
+  ['two regions, one with the quorum', inClusters('east east east west west'), ['metaInOnePlace n1,n2,n3']],
+  ['two equal regions', inClusters('east east west west'), ['metaInOnePlace n1,n2,n3,n4']],
+  ['two zones', inZones('a a b'), ['metaInOnePlace n1,n2']],
+  ['three regions', inClusters('east east west west north'), []],
+  ['three zones', inZones('a b c'), []],
+  ['one cluster', inClusters('east east east'), []],
+  [
+    'a hub and an edge with a domain each',
+    inClusters('hub hub hub edge edge edge').map((one) => ({ ...one, domain: one.cluster })),
+    [],
+  ],
+])('judges the meta group of %s', (_, servers, flaws) => {
+  expect(redundancyOf(servers)).toEqual(flaws);
+});
