@@ -1,5 +1,5 @@
 // @vitest-environment jsdom
-import { cleanup, render, screen } from '@testing-library/react';
+import { cleanup, fireEvent, render, screen } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it } from 'vitest';
 import { accountId, domainName } from '../../domain/base/ids';
 import { loadEnglishMessages } from '../../testing/messages';
@@ -17,4 +17,22 @@ it("the nats command includes the domain, without which it would create the stre
   expect(screen.getByText('nats stream add S')).toBeDefined();
   rerender(<ExportsPanel exports={exports} command={commandIn('edge1')} />);
   expect(screen.getByText('nats --js-domain=edge1 stream add S')).toBeDefined();
+});
+
+it('shows a resource that has had two names only once one of them is chosen', () => {
+  const other = { text: '', note: '' };
+  const choices = {
+    current: { name: 'm-nchen-1a2b', text: 'as today' },
+    earlier: { name: 'm-nchen', text: 'as before' },
+  };
+  const exports = { cli: other, json: other, terraform: other, kubernetes: { text: 'as today', note: '', choices } };
+  const command = { kind: 'streamCreate', account: accountId('APP'), domain: domainName(''), config: '{}' } as const;
+  render(<ExportsPanel exports={exports} command={command} />);
+  const shown = () => screen.queryByText(/^as /)?.textContent;
+  fireEvent.click(screen.getByText('Kubernetes'));
+  expect(shown()).toBeUndefined();
+  fireEvent.click(screen.getByText('m-nchen'));
+  expect(shown()).toBe('as before');
+  fireEvent.click(screen.getByText('m-nchen-1a2b'));
+  expect(shown()).toBe('as today');
 });

@@ -2,12 +2,13 @@ import { useState, type ReactNode } from 'react';
 import { accountAndDomainOf } from '../../domain/actions/commands/account-of';
 import type { Command } from '../../domain/actions/commands/command';
 import { withDomainOption } from '../../domain/base/shell';
-import type { ExportedConfig, NatsCommand } from '../../domain/config/schema/export';
+import type { ExportedConfig, KubernetesExport, NatsCommand } from '../../domain/config/schema/export';
 import { printable } from '../../lib/plain-json';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { usePlan } from '../../state/actions/use-command';
 import { literal } from '../../text/literal';
 import { formatList } from '../../text/locale';
+import { RadioField } from '../../ui/choice-field';
 import { CodeBlock } from '../../ui/code-block';
 import { Segmented } from '../../ui/segmented';
 import { useTranslation, type Translate } from '../../ui/translate';
@@ -21,12 +22,14 @@ interface ExportText {
   readonly text: string;
   /** A caveat about the export; empty if it is complete. */
   readonly note: string;
+  /** If Conclave's versions have named the resource differently: the export under each of these names. */
+  readonly choices?: Readonly<Record<'current' | 'earlier', { readonly name: string; readonly text: string }>>;
 }
 
 interface ToolConfigs {
   readonly cli: NatsCommand<string>;
   readonly json: string;
-  readonly kubernetes: ExportedConfig<string>;
+  readonly kubernetes: KubernetesExport<string>;
   readonly terraform: ExportedConfig<string>;
 }
 
@@ -37,7 +40,11 @@ export function withCaveats(t: Translate, texts: FormTexts, { cli, json, kuberne
   return {
     cli: { text: cli.text, note: note('byFile', cli.byFile) },
     json: { text: printable(json), note: '' },
-    kubernetes: { text: kubernetes.text, note: note('missing', kubernetes.missing) },
+    kubernetes: {
+      text: kubernetes.text,
+      note: note('missing', kubernetes.missing),
+      ...(kubernetes.earlier && { choices: { current: kubernetes, earlier: kubernetes.earlier } }),
+    },
     terraform: { text: terraform.text, note: note('missing', terraform.missing) },
   };
 }
@@ -100,14 +107,32 @@ function Request({ command }: { readonly command: Command }) {
   );
 }
 
-function Exported({ label, text, note }: ExportText & { readonly label: string }) {
+/** Where there is a choice of names, nothing can be copied before it is made, because either may replace a stream. */
+function Exported({ label, text, note, choices }: ExportText & { readonly label: string }) {
   const { t } = useTranslation();
+  const [chosen, setChosen] = useState<'current' | 'earlier' | ''>('');
+  const shown = choices === undefined ? text : chosen === '' ? null : choices[chosen].text;
   return (
     <>
       {note !== '' && <p className="text-warn-ink">{note}</p>}
-      <div className="max-h-96 overflow-y-auto">
-        <CodeBlock text={text} label={label} copy={t('ui:copy')} copied={t('ui:copied')} />
-      </div>
+      {choices !== undefined && (
+        <RadioField
+          label={t('wizard:review.resourceName.label')}
+          hint={t('wizard:review.resourceName.hint')}
+          value={chosen}
+          onValue={setChosen}
+          options={(['current', 'earlier'] as const).map((value) => ({
+            value,
+            label: choices[value].name,
+            help: t(`wizard:review.resourceName.${value}`),
+          }))}
+        />
+      )}
+      {shown !== null && (
+        <div className="max-h-96 overflow-y-auto">
+          <CodeBlock text={shown} label={label} copy={t('ui:copy')} copied={t('ui:copied')} />
+        </div>
+      )}
     </>
   );
 }

@@ -1,7 +1,6 @@
-import type { ExportedConfig } from '../schema/export';
+import type { KubernetesExport } from '../schema/export';
 import { exportFields, goDurationJson, type ExportFieldNames } from '../schema/export-values';
-import { yamlText } from '../schema/yaml';
-import { resourceName } from '../stream/kubernetes';
+import { kubernetesResource } from '../schema/resources';
 import { consumerFields, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields';
 
 /*
@@ -53,7 +52,7 @@ const policies = {
 } as const;
 
 /** A resource from which the JetStream controller creates the consumer. */
-export function kubernetesConsumer(stream: string, config: ConsumerConfig): ExportedConfig<ConsumerField> {
+export function kubernetesConsumer(stream: string, config: ConsumerConfig): KubernetesExport<ConsumerField> {
   const { written, missing } = exportFields(consumerFields, config, names, goDurationJson);
   const { ackPolicy, durableName, priorityPolicy, priorityTimeout, maxAckPending } = config;
   const name = nameOfConsumer(config);
@@ -73,13 +72,5 @@ export function kubernetesConsumer(stream: string, config: ConsumerConfig): Expo
   if (ackPolicy === 'flow_control') lost.push('ackPolicy');
   // The controller's field is unsigned.
   if (maxAckPending === 'unlimited') lost.push('maxAckPending');
-  return {
-    text: yamlText({
-      apiVersion: 'jetstream.nats.io/v1beta2',
-      kind: 'Consumer',
-      metadata: { name: resourceName(`${stream}-${name}`) },
-      spec,
-    }),
-    missing: lost,
-  };
+  return { ...kubernetesResource('Consumer', `${stream}-${name}`, spec), missing: lost };
 }

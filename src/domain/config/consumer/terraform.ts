@@ -1,9 +1,8 @@
 import { wholeSeconds } from '../schema/duration';
 import type { ExportedConfig } from '../schema/export';
 import { exportFields, type ExportFieldNames } from '../schema/export-values';
-import { hclText } from '../schema/hcl';
+import { terraformResource } from '../schema/resources';
 import type { Json } from '../schema/write';
-import { resourceLabel } from '../stream/terraform';
 import { consumerFields, isPush, nameOfConsumer, type ConsumerConfig, type ConsumerField } from './fields';
 
 /*
@@ -72,8 +71,8 @@ export function terraformConsumer(stream: string, config: ConsumerConfig): Expor
   const [, percent] = /^(\d{1,3})%?$/.exec(sampleFrequency) ?? [];
   if (percent !== undefined && Number(percent) <= 100) own.push(['sample_freq', Number(percent)]);
   else if (sampleFrequency !== '') lost.push('sampleFrequency');
-  const head = ['resource', 'jetstream_consumer', resourceLabel(`${stream}_${name}`)];
-  return { text: hclText({ head, attributes: [...own, ...written], blocks: [] }), missing: lost };
+  const body = { attributes: [...own, ...written], blocks: [] };
+  return { text: terraformResource('jetstream_consumer', `${stream}_${name}`, body), missing: lost };
 }
 
 /** Resets the fields that the provider rejects in combination with others. */

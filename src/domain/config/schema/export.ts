@@ -5,6 +5,13 @@ export interface ExportedConfig<Field extends string> {
   readonly missing: readonly Field[];
 }
 
+/** A resource for Kubernetes, where a change of its name deletes the stream or consumer that it stood for. */
+export interface KubernetesExport<Field extends string> extends ExportedConfig<Field> {
+  readonly name: string;
+  /** The same resource as version 0.1.0 named it. `null`: that name is the same. */
+  readonly earlier: { readonly name: string; readonly text: string } | null;
+}
+
 /** A `nats` CLI command. */
 export interface NatsCommand<Field extends string> {
   readonly text: string;

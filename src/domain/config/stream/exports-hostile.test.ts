@@ -7,11 +7,12 @@ import { isInteger } from '../schema/config';
 import { goDuration, wholeSeconds } from '../schema/duration';
 import { parseJsonText } from '../schema/json-text';
 import { isObject, type Json, type JsonObject } from '../schema/write';
+import { resourceLabel, resourceName } from '../schema/resources';
 import { normalizeForTools } from './effective';
 import { streamConfig, streamFields } from './fields';
-import { kubernetesStream, resourceName } from './kubernetes';
+import { kubernetesStream } from './kubernetes';
 import { natsStreamAdd, natsStreamEdit } from './nats-command';
-import { resourceLabel, terraformStream } from './terraform';
+import { terraformStream } from './terraform';
 import { readStreamConfig } from './wire';
 
 const config = anyConfig(streamFields);
@@ -43,7 +44,7 @@ describe('for any stream configuration', () => {
     'the Terraform resource has the same values and reports fractional seconds as missing',
     (given) => {
       const { text, missing } = terraformStream(given);
-      const { head, attributes, blocks } = readHcl(text);
+      const { head, attributes, blocks } = readHcl(text.replace(/\n\n#.*\n#.*\nmoved \{\n.*\n.*\n\}$/, ''));
       expect(head).toEqual(['resource', 'jetstream_stream', resourceLabel(given.name)]);
       expect(new Set(attributes.map(([name]) => name)).size).toBe(attributes.length);
       const reported = new Map(attributes);

@@ -1,8 +1,7 @@
-import { fingerprint } from '../../../lib/fingerprint';
-import type { ExportedConfig } from '../schema/export';
+import type { KubernetesExport } from '../schema/export';
 import { exportFields, goDurationJson, type ExportFieldNames } from '../schema/export-values';
+import { kubernetesResource } from '../schema/resources';
 import type { Json, JsonObject } from '../schema/write';
-import { yamlText } from '../schema/yaml';
 import { normalizeForTools } from './effective';
 import { streamFields, type StreamConfig, type StreamField } from './fields';
 import type { StreamSourceConfig } from './source-fields';
@@ -45,20 +44,12 @@ const names: ExportFieldNames<typeof streamFields> = {
 };
 
 /** A resource from which the JetStream controller creates the stream. */
-export function kubernetesStream(given: StreamConfig): ExportedConfig<StreamField> {
+export function kubernetesStream(given: StreamConfig): KubernetesExport<StreamField> {
   const config = normalizeForTools(given);
   const { written, missing } = exportFields(streamFields, config, names, goDurationJson);
   const parts = partsOf(config);
   const spec: JsonObject = Object.fromEntries([...written, ...parts.written]);
-  return {
-    text: yamlText({
-      apiVersion: 'jetstream.nats.io/v1beta2',
-      kind: 'Stream',
-      metadata: { name: resourceName(config.name) },
-      spec,
-    }),
-    missing: [...missing, ...parts.missing],
-  };
+  return { ...kubernetesResource('Stream', config.name, spec), missing: [...missing, ...parts.missing] };
 }
 
 function partsOf({ placement, mirror, sources, subjectTransform, republish, consumerLimits }: StreamConfig) {
@@ -106,17 +97,4 @@ function sourceSpec({
     ...(external === null ? {} : { externalApiPrefix: external.api, externalDeliverPrefix: external.deliver }),
     ...(transforms.length === 0 ? {} : { subjectTransforms: transforms }),
   };
-}
-
-/**
- * Resource names follow host name rules: lower-case letters, digits and dashes, at most 63 characters. A name that loses
- * letters to them gets a hash, or applying it would overwrite the resource of another.
- */
-export function resourceName(name: string): string {
-  const plain = name
-    .toLowerCase()
-    .replace(/[^a-z0-9-]+/g, '-')
-    .replace(/^-+|-+$/g, '');
-  if (plain.length <= 63 && /^[ -~]*$/.test(name)) return plain || 'unnamed';
-  return `${plain.slice(0, 54) || 'unnamed'}-${fingerprint(name)}`;
 }

@@ -1,8 +1,8 @@
-import { fingerprint } from '../../../lib/fingerprint';
 import { wholeSeconds } from '../schema/duration';
 import type { ExportedConfig } from '../schema/export';
 import { exportFields, type ExportFieldNames } from '../schema/export-values';
-import { hclText, type HclBlock } from '../schema/hcl';
+import type { HclBlock } from '../schema/hcl';
+import { terraformResource } from '../schema/resources';
 import type { Json } from '../schema/write';
 import { normalizeForTools } from './effective';
 import { streamFields, type StreamConfig, type StreamField } from './fields';
@@ -50,12 +50,8 @@ export function terraformStream(given: StreamConfig): ExportedConfig<StreamField
   const config = normalizeForTools(given);
   const { written, missing } = exportFields(streamFields, config, names, wholeSeconds);
   const parts = partsOf(config);
-  const block: HclBlock = {
-    head: ['resource', 'jetstream_stream', resourceLabel(config.name)],
-    attributes: [...written, ...parts.attributes],
-    blocks: parts.blocks,
-  };
-  return { text: hclText(block), missing: [...missing, ...parts.missing] };
+  const body = { attributes: [...written, ...parts.attributes], blocks: parts.blocks };
+  return { text: terraformResource('jetstream_stream', config.name, body), missing: [...missing, ...parts.missing] };
 }
 
 function partsOf(config: StreamConfig) {
@@ -123,9 +119,3 @@ const plainBlock = (kind: string, values: Readonly<Record<string, string>>): Hcl
   attributes: Object.entries(values).filter(([, value]) => value !== ''),
   blocks: [],
 });
-
-/** Resource labels start with a letter or an underscore, and contain no dot. A name that loses letters gets a hash. */
-export function resourceLabel(name: string): string {
-  const plain = name.replace(/[^A-Za-z0-9_-]+/g, '_') + (/^[ -~]*$/.test(name) ? '' : `_${fingerprint(name)}`);
-  return /^[A-Za-z_]/.test(plain) ? plain : `_${plain}`;
-}
