@@ -75,6 +75,24 @@ describe('without TLS', () => {
     await expectReplies(transport);
   });
 
+  it.each(['admin:outdated', 'outdated-token'])(
+    'turns to the NKey if the URL has %s, and keeps to it',
+    async (inUrl) => {
+      const { target, write } = natsHome();
+      const key = createUser();
+      const text = `accounts { SYS { users: [{ nkey: ${key.getPublicKey()} }] } }\nsystem_account: SYS`;
+      const { cluster, url } = await start({ accounts: { text, logins: {} as Cluster['logins'] } });
+      const context = target({ url: `${inUrl}@${url}`, nkey: write('seed', new TextDecoder().decode(key.getSeed())) });
+      expect(context.notes.join()).toContain('Conclave tries the NKey');
+      const transport = valueOf(await dialTarget(context));
+      await expectReplies(transport);
+      await cluster.kill('n1');
+      await eventually(() => stateOf(transport)).not.toBe('live');
+      await cluster.start('n1');
+      await eventually(() => stateOf(transport)).toBe('live');
+    },
+  );
+
   it('explains credentials outside their dates, and takes up renewed ones', async () => {
     const { target, write } = natsHome();
     const [operator, account, user] = [createOperator(), createAccount(), createUser()];

@@ -36,23 +36,32 @@ export function serviceTransport(
   streaming: readonly NatsTarget[] = [],
 ): EngineDeps['connectTransport'] {
   const mainServers = new ServerList(main.addresses, advertised.remembered, advertised.remember);
-  return (options, clock, signal) => {
+  const choices = new Map<NatsTarget, CredentialChoice>();
+  return async (options, clock, signal) => {
     const own = [main, ...accounts, ...streaming].find(({ signIn }) => signIn.credentials === options.credentials);
     const target = own ?? main;
     const known = streaming.includes(target) ? [] : mainServers.urls;
     const servers = target === main ? mainServers : new ServerList(target.addresses, known);
-    const wire = serviceWire(
-      () => target.read(own ? undefined : options.credentials),
-      servers,
-      clock,
-      options.isBulk === true,
-    );
-    return connectTransport({ dialTimeoutMs, ...options, urls: target.signIn.urls }, clock, signal, wire);
+    const choice = choices.get(target) ?? { isFallback: false };
+    choices.set(target, choice);
+    const read = () => target.read(own ? undefined : options.credentials);
+    const wire = serviceWire(read, choice, servers, clock, options.isBulk === true);
+    const connect = () =>
+      connectTransport({ dialTimeoutMs, ...options, urls: target.signIn.urls }, clock, signal, wire);
+    const { isFallback } = choice;
+    const first = await connect();
+    return first.ok || choice.isFallback === isFallback ? first : connect();
   };
+}
+
+/** Which of its two credentials a target dials with, if it has two. Each rejection turns to the other. */
+interface CredentialChoice {
+  isFallback: boolean;
 }
 
 function serviceWire(
   read: () => ReturnType<NatsTarget['read']>,
+  choice: CredentialChoice,
   servers: ServerList,
   clock: Clock,
   isBulk: boolean,
@@ -67,14 +76,17 @@ function serviceWire(
       if (address === null) return err({ code: 'invalidUrl', url, detail: null });
       const access = read();
       if (!access.ok) return err({ ...fault('fileUnusable', access.error.problem), url });
-      const { credentials } = access.value;
+      const [{ fallback }, { isFallback }] = [access.value, choice];
+      const credentials = (isFallback ? fallback : null) ?? access.value.credentials;
       const route = { ...routeTo(address, access.value, servers.configured), isBulk };
       let socket: ServerSocket | undefined;
       return ok({
         credentials,
         open: () => (socket = new ServerSocket(route, (urls) => servers.learn(urls))),
-        refine: (problem) =>
-          socket?.fault ? { ...socket.fault, url } : withStartOfValidity(problem, credentials, clock),
+        refine(problem) {
+          if (problem.code === 'wrongPassword' && fallback !== null) choice.isFallback = !isFallback;
+          return socket?.fault ? { ...socket.fault, url } : withStartOfValidity(problem, credentials, clock);
+        },
       });
     },
   };

@@ -21,6 +21,8 @@ export interface TargetSettings {
   readonly fields: ContextFields;
   /** The credentials in the URL, if they are sent with a JWT. Otherwise they are among the fields. */
   readonly besideJwt: SharedSecret | null;
+  /** The settings with the context's NKey, if the credentials in the URL have displaced it. */
+  readonly withNkey: ContextFields | null;
   readonly jetStream: JetStreamAddress;
   readonly addresses: ServerUrls['addresses'];
   readonly notes: readonly string[];
@@ -44,7 +46,8 @@ export function readSettings({ context, flags, variables }: SettingSources): Res
     });
   }
   const layers = [fromVariables(variables, flags), fromFlags(flags)];
-  const { fields, besideJwt, dropped } = combine(saved.value, secret, layers);
+  const { usable, malformed } = withoutMalformedPlace(saved.value);
+  const { fields, besideJwt, withNkey, dropped } = combine(usable, secret, layers);
   const jetStream = jetStreamOf(fields);
   const failure = unusable(fields, flags) ?? badSubject(fields.inbox_prefix, jetStream);
   if (failure !== null) return err(failure);
@@ -52,9 +55,11 @@ export function readSettings({ context, flags, variables }: SettingSources): Res
   const notes = [
     ...(redirected ? ['The url of the context is ignored, because NATS_URL is set.'] : []),
     ...dropped,
+    ...(withNkey === null ? [] : [nkeyIsTried]),
+    ...malformed,
     ...ignored(fields),
   ];
-  return ok({ fields, besideJwt, jetStream, addresses, notes });
+  return ok({ fields, besideJwt, withNkey, jetStream, addresses, notes });
 }
 
 /** A way to sign in replaces the one below it. Otherwise a context's user would win over `--creds`. A token stays. */
@@ -67,7 +72,7 @@ function override(fields: ContextFields, overrides: Overrides): ContextFields {
 /** The credentials in a URL go beside a JWT. Otherwise they replace the context's, and the layers override them. */
 function combine(saved: ContextFields, secret: SharedSecret | null, layers: readonly Overrides[]) {
   const named = layers.reduce(override, saved);
-  if (secret === null) return { fields: named, besideJwt: null, dropped: [] };
+  if (secret === null) return { fields: named, besideJwt: null, withNkey: null, dropped: [] };
   const besideJwt = holdsJwt(signInFields.find((name) => named[name])) ? secret : null;
   const { kind, ...inUrl } = secret;
   const none = { user: '', password: '', creds: '', nkey: '', user_jwt: '', token: '' };
@@ -77,7 +82,25 @@ function combine(saved: ContextFields, secret: SharedSecret | null, layers: read
     .map((name) => `The setting ${name} is ignored, because the URL contains credentials.`);
   const isSent = besideJwt !== null || (kind === 'token' ? fields.token === secret.token : fields.user === secret.user);
   const overridden = `The ${kind === 'token' ? kind : 'user'} in the URL is ignored, because an option or a variable overrides it.`;
-  return { fields, besideJwt, dropped: isSent ? dropped : [...dropped, overridden] };
+  const withNkey = named.nkey !== '' && fields.nkey === '' ? { ...named, user: '', creds: '' } : null;
+  return { fields, besideJwt, withNkey, dropped: isSent ? dropped : [...dropped, overridden] };
+}
+
+const nkeyIsTried =
+  'If a server rejects the credentials in the URL, Conclave tries the NKey. Remove whichever of the two is out of date.';
+
+/** A system user needs none of these settings of a context, so a malformed one must not stop the start. */
+function withoutMalformedPlace(saved: ContextFields) {
+  const faults = (['jetstream_domain', 'jetstream_api_prefix', 'jetstream_event_prefix'] as const).flatMap((name) => {
+    const fault = badSubject('', jetStreamOf({ ...emptyContext, [name]: saved[name] }));
+    return fault === null ? [] : [{ name, ...fault }];
+  });
+  const usable: ContextFields = { ...saved, ...Object.fromEntries(faults.map(({ name }) => [name, ''])) };
+  const malformed = faults.map(
+    ({ name, problem, next }) =>
+      `${problem} The setting ${name} is ignored, so an ordinary user gets what the account has without it. ${next}`,
+  );
+  return { usable, malformed };
 }
 
 /** A domain wins over an API prefix (jsm.go 0.5.1, `APISubject`). nats.go accepts that prefix with a final dot. */

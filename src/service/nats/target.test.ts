@@ -123,6 +123,18 @@ describe('the settings', () => {
     }
   });
 
+  it.each([
+    ['jetstream_api_prefix', 'js-api-prefix', 'a.*', 'API prefix "a.*" is not a subject'],
+    ['jetstream_event_prefix', 'js-event-prefix', 'a b', 'event prefix "a b" is not a subject'],
+    ['jetstream_domain', 'js-domain', 'a.b', '"a.b" is not the name of a JetStream domain'],
+  ])('warn of a malformed %s in a context, and refuse it as --%s', (field, flag, value, message) => {
+    const { env, target } = natsHome();
+    const { notes, signIn: read } = target({ ...admin, [field]: value });
+    expect(notes).toEqual([expect.stringContaining(message)]);
+    expect(read.jetStream).toEqual({ domain: null, apiPrefix: null, eventPrefix: null });
+    expect(failure({ server: 'n1', [flag]: value }, env)).toContain(message);
+  });
+
   it('say where JetStream is, and prefer a domain to an API prefix', () => {
     const { env, target } = natsHome();
     expect(target(admin).signIn.jetStream).toEqual({ domain: null, apiPrefix: null, eventPrefix: null });
@@ -178,9 +190,6 @@ describe('the settings', () => {
     [{ url: 'nats://a:hunter2' }, 'URL 1'],
     [{ url: 'a:hunter2@n1,b:c@n2' }, 'different credentials'],
     [{ inbox_prefix: '_INBOX_a.>' }, 'not a subject'],
-    [{ jetstream_api_prefix: 'a.*' }, 'API prefix "a.*" is not a subject'],
-    [{ jetstream_event_prefix: 'a b' }, 'event prefix "a b" is not a subject'],
-    [{ jetstream_domain: 'a.b' }, 'not the name of a JetStream domain'],
     [{ nkey: `data:;base64,${btoa('SUPQ2'.padEnd(61, 'A'))}` }, 'ML-DSA'],
     [{ password: ['hunter2'] }, 'wrong type in "password"'],
     [{ cert: '~/text' }, 'without its key'],

@@ -55,6 +55,8 @@ export interface NatsTarget {
 /** What one dial needs. */
 export interface TargetAccess {
   readonly credentials: Credentials;
+  /** To try if those are rejected. */
+  readonly fallback: Credentials | null;
   readonly tls: TlsFiles;
   readonly tlsFirst: boolean;
 }
@@ -106,7 +108,11 @@ function targetOf(sources: SettingSources, env: NodeJS.ProcessEnv): Result<NatsT
     const credentials = given === undefined ? readSignIn(now.value, env) : ok(given);
     if (!credentials.ok) return credentials;
     const tls = readTlsFiles(now.value.fields, env);
-    return tls.ok ? ok({ credentials: credentials.value, tls: tls.value, tlsFirst: now.value.fields.tls_first }) : tls;
+    if (!tls.ok) return tls;
+    const { withNkey } = now.value;
+    const nkey = given === undefined && withNkey !== null ? readSignIn({ ...now.value, fields: withNkey }, env) : null;
+    const fallback = nkey?.ok === true ? nkey.value : null;
+    return ok({ credentials: credentials.value, fallback, tls: tls.value, tlsFirst: now.value.fields.tls_first });
   };
   const access = read();
   if (!access.ok) return access;
