@@ -12,7 +12,7 @@ import { batchBytes } from './scan-forward';
 const copies = 4;
 /** Reads take milliseconds, so one that finds no room waits for its turn (ms). */
 const turn = { within: 3000, lookEvery: 50 } as const;
-const unlimited: ContentLease = { grow: () => null, release: () => undefined };
+const unlimited: ContentLease = { turn: () => Promise.resolve(), grow: () => null, release: () => undefined };
 
 export type QueryHandler<Args, Value> = (
   deps: PipelineDeps,

@@ -20,7 +20,7 @@ import { uploadJob } from './upload';
 const pages = new WeakMap<QueryingPage, Jobs>();
 
 function jobsOf(deps: PipelineDeps, page: QueryingPage): Jobs {
-  const jobs = pages.get(page) ?? new Jobs(deps.clock, page.closed, deps.contents?.budget);
+  const jobs = pages.get(page) ?? new Jobs(deps.clock, page.closed);
   pages.set(page, jobs);
   return jobs;
 }
@@ -45,7 +45,7 @@ export async function startJob(deps: PipelineDeps, order: JobRequest, page: Quer
     const head = { account: streamPlace(stream).account, person, byTenant: tenant !== undefined };
     deps.listRun?.({ ...head, task: { kind: order.kind, stream }, startedAt: deps.clock.now() }, driver);
   };
-  const job = jobsOf(deps, page).start(begin.value, list);
+  const job = jobsOf(deps, page).start(begin.value, list, lease?.turn);
   void lastUpdate(page, job).then(lease?.release);
   return ok(job);
 }

@@ -1,5 +1,5 @@
 import type { JobEnd, JobId, JobReport, JobUpdate } from '../../domain/account/queries/client-queries';
-import type { ContentBudget } from '../../domain/account/queries/content-budget';
+import type { ContentLease } from '../../domain/account/queries/content-budget';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { approximate } from '../../domain/base/count';
 import type { DurationMs } from '../../domain/base/time';
@@ -28,6 +28,8 @@ export interface JobContext {
   readonly changed: (updates?: number) => void;
   /** Resolves after this long (ms), or when the signal aborts. */
   readonly pause: (ms: DurationMs) => Promise<void>;
+  /** Only the service shares out its time. */
+  readonly turn?: ContentLease['turn'] | undefined;
 }
 
 interface StartedJob {
@@ -47,6 +49,7 @@ interface RunningJob {
   report: StartedJob['report'];
   /** The revision that its page last asked from. */
   readAfter: number;
+  readonly turn: JobContext['turn'];
   readonly stop: (end: JobEnd) => void;
   readonly news: Set<() => void>;
   revision: number;
@@ -62,11 +65,7 @@ export class Jobs {
   #last: JobId;
 
   /** `closed`: aborted when the page is gone, which stops all jobs. */
-  constructor(
-    clock: CommandDeps['clock'],
-    closed: AbortSignal,
-    private readonly budget?: ContentBudget,
-  ) {
+  constructor(clock: CommandDeps['clock'], closed: AbortSignal) {
     this.#clock = clock;
     // A page that has reconnected still knows the ids of the jobs it lost, and must not stop a new job with one.
     this.#last = Math.floor(clock.now());
@@ -75,7 +74,7 @@ export class Jobs {
     });
   }
 
-  start(begin: JobStarter, list?: (driver: RunDriver, report: JobReport) => void): JobId {
+  start(begin: JobStarter, list?: (driver: RunDriver, report: JobReport) => void, turn?: ContentLease['turn']): JobId {
     this.#last += 1;
     const id = this.#last;
     const abort = new AbortController();
@@ -90,10 +89,11 @@ export class Jobs {
       job.revision += updates;
       for (const notify of [...news]) notify();
     };
-    const begun = begin({ signal: abort.signal, changed, pause: (ms) => sleep(this.#clock, ms, abort.signal) });
+    const begun = begin({ signal: abort.signal, changed, pause: (ms) => sleep(this.#clock, ms, abort.signal), turn });
     const job: RunningJob = {
       report: begun.report,
       readAfter: 0,
+      turn,
       stop,
       news,
       revision: firstRevision,
@@ -136,7 +136,7 @@ export class Jobs {
     if (job.revision <= after && job.end === null) await this.#news(job, signal);
     const rest = job.end === null ? job.answeredAt + minResponseInterval - this.#clock.now() : 0;
     if (rest > 0) await sleep(this.#clock, rest, signal);
-    if (this.budget && job.revision - after > bulkUpdates) await this.budget.turn();
+    if (job.turn && job.revision - after > bulkUpdates) await job.turn();
     job.answeredAt = this.#clock.now();
     const { revision, end } = job;
     const { report, upTo = revision } = job.report(after);

@@ -1,4 +1,3 @@
-import type { ContentBudget } from '../../domain/account/queries/content-budget';
 import {
   fillTemplate,
   headerFault,
@@ -22,7 +21,7 @@ import { pubAckReply } from '../../wire/ops/pub-ack';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
 import type { PipelineDeps } from '../deps';
 import { refusalOf, requestStreamInfo, type Queried } from './api-request';
-import type { JobStarter } from './jobs';
+import type { JobContext, JobStarter } from './jobs';
 import { clientFailure, ownConnection } from './own-connection';
 import { planRollup } from './rollup';
 
@@ -98,8 +97,8 @@ export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<J
   const { account, name } = streamPlace(args.stream);
   const transport = ownConnection(deps, account);
   if (!transport.ok) return transport;
-  return ok(({ signal, changed, pause }) => {
-    const series = new PublishSeries(args, changed, deps.contents?.budget);
+  return ok(({ signal, changed, pause, turn }) => {
+    const series = new PublishSeries(args, changed, turn);
     return {
       report: () => ({ report: series.report }),
       run: async () => {
@@ -135,7 +134,7 @@ class PublishSeries {
   constructor(
     private readonly args: PublishManyArgs,
     private readonly changed: () => void,
-    private readonly budget: ContentBudget | undefined,
+    private readonly turn: JobContext['turn'],
   ) {
     const count = Math.min(args.count, maxPublishCount);
     this.#counts = {
@@ -168,7 +167,7 @@ class PublishSeries {
     for (let index = 0; index < this.#counts.count && !isOver(); index += 1) {
       const startedAt = now();
       while (this.#waiting.size >= atOnce) await Promise.race(this.#waiting);
-      if (this.budget && index % atOnce === 0) await this.budget.turn();
+      if (this.turn && index % atOnce === 0) await this.turn();
       if (isOver()) break;
       const publication = this.publication(from + index, now());
       const reason = subjectRefusal(subjects, publication.subject);

@@ -34,3 +34,16 @@ it('has room for a third and a fourth tenant while two take all that they get', 
   );
   expect(granted).toEqual([5, 2, 1, 1]);
 });
+
+it("gives another account's page the next turn, although thirty pages of one account have asked before it", async () => {
+  const ledger = new ContentLedger(newContentTotal(), { warn: vi.fn() });
+  const served: string[] = [];
+  const work = async (name: string, pieces: number) => {
+    const lease = ledger.lease({ account: accountId(name), isTenant: true, person: 'ann' });
+    for (let piece = 0; piece < pieces; piece += 1) await lease.turn().then(() => served.push(name));
+  };
+  await Promise.all([...Array.from({ length: 30 }, () => work('A', 1)), work('B', 3)]);
+  expect(served.join('')).toBe(`ABABAB${'A'.repeat(27)}`);
+  await work('C', 1);
+  expect(served.at(-1)).toBe('C');
+});

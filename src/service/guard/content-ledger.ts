@@ -1,4 +1,3 @@
-import { setImmediate, setTimeout } from 'node:timers/promises';
 import { contentLimits } from '../../contract/limits';
 import type {
   BudgetHolder,
@@ -6,10 +5,8 @@ import type {
   ContentLease,
   OverBudget,
 } from '../../domain/account/queries/content-budget';
-import type { DurationMs } from '../../domain/base/time';
 import type { Terminal } from '../terminal';
-
-const longestRest: DurationMs = 50;
+import { Turns } from './turns';
 
 /** The bytes that all clusters hold together, in memory that their threads share. */
 export type ContentTotal = Int32Array<SharedArrayBuffer>;
@@ -21,7 +18,7 @@ export function newContentTotal(): ContentTotal {
 /** Counts what the accounts of one cluster hold of the service's memory, and shares out its time. */
 export class ContentLedger implements ContentBudget {
   readonly #held = new Map<string, number>();
-  #nextTurn = Promise.resolve();
+  readonly #turns = new Turns();
 
   constructor(
     private readonly total: ContentTotal,
@@ -40,6 +37,7 @@ export class ContentLedger implements ContentBudget {
         own += bytes;
         return null;
       },
+      turn: () => this.#turns.take(key),
       release: () => {
         this.#add(key, -own);
         // Only now, because a read may have waited for its turn.
@@ -52,17 +50,6 @@ export class ContentLedger implements ContentBudget {
         [own, lastRefusal] = [0, null];
       },
     };
-  }
-
-  /** After each turn, bulk work rests for as long as that took. */
-  turn(): Promise<void> {
-    const own = this.#nextTurn;
-    this.#nextTurn = own.then(async () => {
-      const start = performance.now();
-      await setImmediate();
-      await setTimeout(Math.min(performance.now() - start, longestRest));
-    });
-    return own;
   }
 
   #refusalOf(key: string, isTenant: boolean, bytes: number): OverBudget | null {

@@ -9,6 +9,8 @@ export interface OverBudget {
 
 /** Bytes of memory that one request or job holds. It starts empty. */
 export interface ContentLease {
+  /** Await before a piece of bulk work, so that other accounts and single requests get in between. */
+  readonly turn: () => Promise<void>;
   /** Takes more, unless less than `spare` would be left. */
   readonly grow: (bytes: number, spare?: number) => OverBudget | null;
   /** Gives all back. */
@@ -24,6 +26,4 @@ export interface BudgetHolder {
 
 export interface ContentBudget {
   readonly lease: (holder: BudgetHolder) => ContentLease;
-  /** Await before a piece of bulk work, so that the requests of others get in between. */
-  readonly turn: () => Promise<void>;
 }
