@@ -6,9 +6,10 @@ import { readPeopleCommand, type PeopleCommand } from './access/people-command';
 import type { StartFailure } from './failure';
 import { readHeadersCommand, type HeadersCommand } from './headers-command';
 import { logFormats, type LogFormat } from './log/log-line';
+import { nearest } from './nearest';
 import { readStateCommand, type StateCommand } from './state-command';
 import { defaultPort } from './usage';
-import { variableArguments, variableOf } from './variables';
+import { namingVariables, variableArguments, variableDoubts, variableOf } from './variables';
 
 const text = { type: 'string' } as const;
 const options = {
@@ -127,7 +128,11 @@ export function readCommandLine(
       problem: `There is no --${unknown.name}, because other users of this machine can read arguments.`,
       next: 'Use --webhook-file or CONCLAVE_WEBHOOK_URL.',
     });
-  if (unknown !== undefined) return err({ problem: `There is no option ${unknown.rawName}.`, next: seeHelp });
+  if (unknown !== undefined) {
+    const meant = nearest(unknown.name, unknown.rawName.startsWith('--') ? Object.keys(options) : []);
+    const next = meant === undefined ? seeHelp : `Did you mean --${meant}? ${seeHelp}`;
+    return err({ problem: `There is no option ${unknown.rawName}.`, next });
+  }
   const variables = variableArguments(options, env, overriddenBy(args, env));
   if (!variables.ok) return variables;
   try {
@@ -150,6 +155,16 @@ export function readCommandLine(
     const [problem = ''] = (error instanceof Error ? error.message : String(error)).split('\n');
     return err({ problem: problem.replace(/\.?$/, '.'), next: seeHelp });
   }
+}
+
+export function doubtsAboutVariables(env: NodeJS.ProcessEnv): readonly string[] {
+  return variableDoubts(options, env);
+}
+
+/** Adds to a failure which of the options that it names were set by a variable. */
+export function withItsVariables(failure: StartFailure, args: readonly string[], env: NodeJS.ProcessEnv): StartFailure {
+  const given = variableArguments(options, env, overriddenBy(args, env));
+  return given.ok ? namingVariables(failure, given.value) : failure;
 }
 
 /** The options whose variables do not count. A container's variables reach every command that is run in it. */

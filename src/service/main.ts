@@ -10,7 +10,7 @@ import { runPeopleCommand } from './access/people-command';
 import { addressWithCode, oneTimeCodes } from './access/secrets';
 import { checkCodes, runCheckCommand } from './check/check-command';
 import { runClusterThread, type ThreadSetup } from './clusters/cluster-thread';
-import { isCheck, readCommandLine, type CommandLine } from './command-line';
+import { doubtsAboutVariables, isCheck, readCommandLine, withItsVariables, type CommandLine } from './command-line';
 import type { StartFailure } from './failure';
 import { printHeaders } from './headers-command';
 import { serviceLog } from './log/service-log';
@@ -41,19 +41,19 @@ if (parentPort === null) await runProgram();
 else runClusterThread(parentPort, workerData as ThreadSetup);
 
 async function runProgram(): Promise<void> {
-  const line = readCommandLine(process.argv.slice(2), process.env);
-  if (!line.ok) return fail(line.error, terminal);
-  const { command, flags, logFormat } = line.value;
-  const serves = command === 'serve' && flags.help !== true && flags.version !== true;
-  const log = serves ? serviceLog(logFormat, terminal, systemClock()) : terminal;
-  const result = await run(line.value, log);
-  if (result.ok) log.say(result.value, atStart);
-  else fail(result.error, log);
+  const args = process.argv.slice(2);
+  const line = readCommandLine(args, process.env);
+  const log = line.ok ? logOf(line.value) : terminal;
+  for (const doubt of doubtsAboutVariables(process.env)) log.warn(doubt, atStart);
+  const result = line.ok ? await run(line.value, log) : line;
+  if (result.ok) return log.say(result.value, atStart);
+  log.explain(withItsVariables(result.error, args, process.env), atStart);
+  process.exit(isCheck(args) ? checkCodes.unknown : 1);
 }
 
-function fail(failure: StartFailure, log: Terminal): never {
-  log.explain(failure, atStart);
-  process.exit(isCheck(process.argv.slice(2)) ? checkCodes.unknown : 1);
+function logOf({ command, flags, logFormat }: CommandLine): Terminal {
+  const serves = command === 'serve' && flags.help !== true && flags.version !== true;
+  return serves ? serviceLog(logFormat, terminal, systemClock()) : terminal;
 }
 
 /** Returns what to print. */

@@ -42,10 +42,11 @@ export function readSetup(
   { build, pagesFolder, script }: Program,
   terminal: Terminal,
 ): Result<ServiceSetup, StartFailure> {
-  const access = readAccess(flags, env, terminal);
-  if (!access.ok) return access;
   const clusters = readClusters(flags, env, terminal);
   if (!clusters.ok) return clusters;
+  const labels = clusters.value.map(({ label }) => label);
+  const access = readAccess(flags, env, labels, terminal);
+  if (!access.ok) return access;
   const standingCode = readStandingCode(flags['code-file']);
   if (!standingCode.ok) return standingCode;
   const metricsToken = readStandingCode(flags['metrics-token-file'], '--metrics-token-file');

@@ -152,6 +152,36 @@ test('its variables are the options that the values mean', async () => {
   ).toEqual(Object.keys(files).sort());
 });
 
+test('passes numbers and lists on as they were meant', async () => {
+  const options = { server: ['n1', 'n2'], 'oidc-scopes': ['email', 'roles'], 'oidc-client-id': 12_345_678 };
+  expect((await renderPod({ options })).env).toMatchObject({
+    CONCLAVE_SERVER: 'n1,n2',
+    CONCLAVE_OIDC_SCOPES: 'email,roles',
+    CONCLAVE_OIDC_CLIENT_ID: '12345678',
+  });
+  const id = '291837465019283746';
+  const render = (...args: string[]) => outputOf('helm', 'template', 'c', chart, ...asArguments(least), ...args);
+  expect(await render(`--set=options.oidc-client-id=${id}`)).toContain(`value: "${id}"`);
+  await expect(render('--values', file('id.yaml', `options: { oidc-client-id: ${id} }`))).rejects.toThrow(
+    'Put the value of options.oidc-client-id in quotes',
+  );
+});
+
+test('warns of a switch or a list where text belongs', async () => {
+  const notes = (values: object) => outputOf('helm', 'install', '--dry-run=client', 'c', chart, ...asArguments(values));
+  const warnings = await notes({ ...least, options: { 'js-domain': false, 'oidc-groups-claim': ['a', 'b'] } });
+  expect(warnings.match(/(?<=WARNING: )\S+/g)).toEqual(['options.js-domain', 'oidc-groups-claim']);
+  expect(await notes(everything)).not.toContain('WARNING');
+});
+
+test('leaves the user to OpenShift if asked to', async () => {
+  const podSecurityContext = { runAsUser: null, runAsGroup: null, fsGroup: null };
+  const values = file('openshift.json', JSON.stringify({ ...least, podSecurityContext }));
+  expect(await outputOf('helm', 'template', 'c', chart, '--values', values)).not.toMatch(
+    /"(runAsUser|runAsGroup|fsGroup)"/,
+  );
+});
+
 test('says what is missing or misspelt', async () => {
   await expect(renderPod({})).rejects.toThrow('Set nats.release');
   await expect(renderPod({ ...least, ingress: { enabled: true } })).rejects.toThrow('Set ingress.host');

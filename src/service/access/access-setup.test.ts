@@ -11,7 +11,7 @@ function read(words: string) {
   const file = join(temporaryFolder(), 'empty');
   writeFileSync(file, '');
   const line = readCommandLine(words === '' ? [] : words.replaceAll('FILE', file).split(' '));
-  return line.ok ? readAccess(line.value.flags, {}, { warn: () => undefined }) : line;
+  return line.ok ? readAccess(line.value.flags, {}, [], { warn: () => undefined }) : line;
 }
 
 const oidc = '--url https://a.example --auth-roles FILE --oidc-client-id a --oidc-issuer';

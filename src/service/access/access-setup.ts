@@ -40,9 +40,11 @@ const needs: readonly (readonly [Flag, Flag, string])[] = [
   ['https-key', 'https-cert', 'the file with the certificate and its chain'],
 ];
 
+/** `labels`: those of the clusters, which the files of people may name. */
 export function readAccess(
   flags: ServiceFlags,
   env: NodeJS.ProcessEnv,
+  labels: readonly string[],
   terminal: Pick<Terminal, 'warn'>,
 ): Result<AccessSetup, StartFailure> {
   const unmet = needs.find(([given, needed]) => flags[given] !== undefined && flags[needed] === undefined);
@@ -61,11 +63,11 @@ export function readAccess(
     watchAdminPassword(path, flags.url ?? '', terminal),
   );
   if (!adminPassword.ok) return adminPassword;
-  const passwords = ifGiven(flags['auth-passwords'], (path) => watchEntries(path, passwordFile, terminal));
+  const passwords = ifGiven(flags['auth-passwords'], (path) => watchEntries(path, passwordFile, labels, terminal));
   if (!passwords.ok) return passwords;
-  const tokens = ifGiven(flags['auth-tokens'], (path) => watchEntries(path, tokensFile, terminal));
+  const tokens = ifGiven(flags['auth-tokens'], (path) => watchEntries(path, tokensFile, labels, terminal));
   if (!tokens.ok) return tokens;
-  const roles = ifGiven(flags['auth-roles'], (path) => watchEntries(path, rolesFile, terminal));
+  const roles = ifGiven(flags['auth-roles'], (path) => watchEntries(path, rolesFile, labels, terminal));
   if (!roles.ok) return roles;
   const identity = roles.value && 'auth-header' in flags ? readIdentity(roles.value, flags) : ok(null);
   if (!identity.ok) return identity;

@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { BlockList, isIP, isIPv4 } from 'node:net';
 import { err, ok, type Result } from '../../lib/result';
+import { commaList } from '../comma-list';
 import type { StartFailure } from '../failure';
 
 const loopback = new BlockList();
@@ -15,8 +16,8 @@ export function isLoopback(host: string): boolean {
 /** Reads the addresses and CIDR ranges of `--proxy-from`. */
 export function readProxies(lists: readonly string[]): Result<BlockList, StartFailure> {
   const proxies = new BlockList();
-  for (const range of lists.flatMap((list) => list.split(','))) {
-    const [, address = '', bits] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(range.trim()) ?? [];
+  for (const range of lists.flatMap(commaList)) {
+    const [, address = '', bits] = /^([^/]+)(?:\/(\d{1,3}))?$/.exec(range) ?? [];
     const [family, allBits] = isIPv4(address) ? (['ipv4', 32] as const) : (['ipv6', 128] as const);
     if (isIP(address) === 0 || Number(bits) > allBits)
       return err({

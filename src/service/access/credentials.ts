@@ -5,7 +5,7 @@ import type { Place } from '../http/place';
 import type { Decision } from './admission';
 import type { Entries, EntryFormat } from './entry-file';
 import { isName, type Grant } from './grant';
-import { readLineRoles, rightsIn, type LineRoles } from './line-roles';
+import { readLineRoles, rightsIn, unknownLabels, type LineRoles } from './line-roles';
 import { passwordHashPattern } from './password-hash';
 import { noRole, unreadable, withdrawn } from './refusals';
 import { digest } from './secrets';
@@ -71,5 +71,9 @@ function credentialFormat(what: string, hashPattern: RegExp, command: string): E
       if (/^\$(scrypt|sha256)\$/.test(hash)) return err('has a hash that is damaged or from another kind of file');
       return err('has no hash. It may hold the secret itself, which should then be changed');
     },
+    doubtsIn: ({ entries, places }, labels) =>
+      [...entries].flatMap(([name, { roles }]) =>
+        unknownLabels(roles, labels).map((text) => ({ at: places.get(name) ?? 0, text })),
+      ),
   };
 }

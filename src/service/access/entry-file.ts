@@ -13,8 +13,8 @@ export interface EntryFormat<T> {
   readonly advice: string;
   /** A fault continues "Line 3 of the file…". It never quotes the line, which may hold a password. */
   readonly readLine: (line: string) => Result<readonly [name: string, entry: T], string>;
-  /** Finds the lines that are valid, but probably do not do what their author meant. */
-  readonly doubtsIn?: (file: EntryFile<T>) => readonly LineDoubt[];
+  /** Finds the lines that are valid, but probably do not do what their author meant. `labels`: of the clusters. */
+  readonly doubtsIn: (file: EntryFile<T>, labels: readonly string[]) => readonly LineDoubt[];
 }
 
 export interface LineDoubt {
@@ -62,12 +62,13 @@ export function readEntryFile<T>(path: string, format: EntryFormat<T>): Result<E
 export function watchEntries<T>(
   path: string,
   format: EntryFormat<T>,
+  labels: readonly string[],
   terminal: Pick<Terminal, 'warn'>,
 ): Result<Watched<Entries<T>>, StartFailure> {
   const read = () => {
     const file = readEntryFile(path, format);
     if (!file.ok) return file;
-    for (const { at, text } of format.doubtsIn?.(file.value) ?? [])
+    for (const { at, text } of format.doubtsIn(file.value, labels))
       terminal.warn(aboutLine(path, format.what, at, text));
     return ok(file.value.entries);
   };

@@ -31,6 +31,11 @@ export function namesMeant(written: string): readonly string[] {
   return addresses.length > 0 ? addresses : [name];
 }
 
+/** The commas of an LDAP name, such as `@cn=dev,ou=groups`, belong to it. */
+export function isListOfNames(written: string): boolean {
+  return /[\s,;|]@/.test(written) || (/[,;]/.test(written) && !written.includes('='));
+}
+
 function visibleName(name: string): string {
   return name.normalize('NFKC').replaceAll(/\p{Cf}/gu, '');
 }

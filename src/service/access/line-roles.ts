@@ -1,6 +1,7 @@
 import { accountId, type AccountId } from '../../domain/base/ids';
 import { roles, type Role } from '../../domain/session/access/roles';
 import { err, ok, type Result } from '../../lib/result';
+import { nearest } from '../nearest';
 import { isAccountName } from './holder';
 
 /** A role, in a whole cluster or in one account. */
@@ -29,6 +30,17 @@ export function readLineRoles(field: string): Result<LineRoles, string> {
   if (elsewhere !== undefined && [...given.values()].some((own) => !includes(own, elsewhere)))
     return err('gives less in one cluster than in all others, instead of naming those in which it gives more');
   return ok(given);
+}
+
+/** Continues "Line 3 of the file…" for each label that none of the service's clusters has. */
+export function unknownLabels(given: LineRoles, labels: readonly string[]): readonly string[] {
+  const known = labels.map((label) => label.normalize());
+  return [...given.keys()].flatMap((label) => {
+    if (label === null || known.includes(label)) return [];
+    const meant = nearest(label, known);
+    const advice = meant === undefined ? `Its clusters are: ${known.join(', ')}` : `It probably means "${meant}"`;
+    return `gives a role in the cluster "${label}", which this service does not have. ${advice}`;
+  });
 }
 
 export function lineRolesText(given: LineRoles): string {

@@ -1,8 +1,9 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { Place } from '../http/place';
+import { hashToken, tokensFile } from './credentials';
 import { watchEntries } from './entry-file';
 import { personByRoles, rolesFile } from './roles-file';
 
@@ -14,7 +15,9 @@ function open(...lines: string[]) {
   const path = join(folder, 'roles');
   writeFileSync(path, lines.join('\n'));
   const warnings: string[] = [];
-  const watched = watchEntries(path, rolesFile, { warn: (text) => void warnings.push(text.replace(path, 'FILE')) });
+  const watched = watchEntries(path, rolesFile, ['production', 'staging'], {
+    warn: (text) => void warnings.push(text.replace(path, 'FILE')),
+  });
   if (!watched.ok) throw new Error(watched.error.problem);
   const rightsOf = (name: string, ...groups: string[]) => {
     const person = personByRoles({ name, groups }, watched.value, inProd);
@@ -124,4 +127,31 @@ it('reports a line once, when it is added to the file of a running service', () 
   const { rightsOf, warnings, path } = open('@dev:administrator');
   writeFileSync(path, '@dev:administrator\n"bob":viewer');
   expect([rightsOf('bob', 'dev'), rightsOf('bob', 'dev'), warnings.length]).toEqual(['viewer', 'viewer', 1]);
+});
+
+it.each([
+  ['@dev:prodution=administrator', /cluster "prodution", .* probably means "production"/],
+  ['@dev:Staging=operator', /probably means "staging"/],
+  ['@dev:lab=operator', /Its clusters are: production, staging/],
+  ['@dev,@ops:operator', /several people or groups/],
+  ['@dev @ops:operator', /several people or groups/],
+  ['@dev, ops:operator', /several people or groups/],
+  ['alice;bob:operator', /several people or groups/],
+  ['*@example.com:viewer', /no wildcard/],
+  ['@team-*:viewer', /no wildcard/],
+])('warns of the line %s, which never matches', (line, warning) => {
+  expect(open('# People', line).warnings).toEqual([expect.stringMatching(new RegExp(`^Line 2 .*${warning.source}`))]);
+});
+
+it.each(['@cn=dev,ou=groups:viewer', '@Site Reliability:staging=operator', '@/dev/eu:viewer', '*:viewer'])(
+  'does not warn of the line %s',
+  (line) => expect(open(line).warnings).toEqual([]),
+);
+
+it('warns of a misspelt cluster in the tokens file too', () => {
+  const { path } = open();
+  writeFileSync(path, `ci:prodution=viewer:${hashToken('a')}`);
+  const warn = vi.fn();
+  watchEntries(path, tokensFile, ['production'], { warn });
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/^Line 1 of the tokens file .* "production"/));
 });

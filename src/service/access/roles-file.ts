@@ -4,8 +4,16 @@ import type { Place } from '../http/place';
 import type { HttpRefusal } from './admission';
 import type { Entries, EntryFile, EntryFormat, LineDoubt } from './entry-file';
 import { isName } from './grant';
-import { looseName, namesMeant, strictName } from './line-names';
-import { commonRights, lineRolesText, readLineRoles, rightsIn, type LineRights, type LineRoles } from './line-roles';
+import { isListOfNames, looseName, namesMeant, strictName } from './line-names';
+import {
+  commonRights,
+  lineRolesText,
+  readLineRoles,
+  rightsIn,
+  unknownLabels,
+  type LineRights,
+  type LineRoles,
+} from './line-roles';
 import { noRole, unreadable } from './refusals';
 import type { Watched } from './watched';
 
@@ -91,7 +99,7 @@ function groupRights(groups: readonly string[], entries: Entries<RolesLine>, clu
   return all.toSorted((one, other) => roles.indexOf(other.role) - roles.indexOf(one.role))[0];
 }
 
-function doubtsIn({ entries, places }: EntryFile<RolesLine>): readonly LineDoubt[] {
+function doubtsIn({ entries, places }: EntryFile<RolesLine>, labels: readonly string[]): readonly LineDoubt[] {
   const doubts: LineDoubt[] = [];
   const seen = new Map<string, { readonly at: number; readonly roles: string }>();
   for (const [name, { given, strict }] of entries) {
@@ -99,14 +107,23 @@ function doubtsIn({ entries, places }: EntryFile<RolesLine>): readonly LineDoubt
     const earlier = seen.get(strict);
     seen.set(strict, line);
     if (!namesMeant(name).includes(name)) doubts.push({ at: line.at, text: decoratedName });
+    else if (name !== '*' && name.includes('*')) doubts.push({ at: line.at, text: patternInName });
+    else if (isListOfNames(name)) doubts.push({ at: line.at, text: severalNames });
     else if (earlier !== undefined && earlier.roles !== line.roles)
       doubts.push({ at: line.at, text: repeatedAddress(earlier.at) });
+    doubts.push(...unknownLabels(given, labels).map((text) => ({ at: line.at, text })));
   }
   return doubts;
 }
 
 const decoratedName =
   'has quotes, unusual characters or more than one name before its role. Such a line can limit a person, but gives no role. Write the name by itself, as the provider or the proxy sends it';
+
+const patternInName =
+  'has a * within a name, which is no wildcard. Write * by itself for everyone, or give these people a group at the provider';
+
+const severalNames =
+  'seems to list several people or groups, but is compared as one name. Write a line for each of them';
 
 const repeatedAddress = (earlier: number) =>
   `has the address of line ${String(earlier + 1)} in another case, with other roles. That person gets only what both lines allow. Remove one of them`;

@@ -2,6 +2,7 @@ import * as v from 'valibot';
 import { monitorOrigin, streamingClusterId } from '../../domain/session/installation/streaming-setting.mjs';
 import type { StreamingSignIn } from '../../domain/streaming/system/system';
 import { err, ok, type Result } from '../../lib/result';
+import { commaList } from '../comma-list';
 import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
 import { resolveAccountTarget, type NatsTarget } from '../nats/target';
@@ -32,7 +33,7 @@ export function readStreaming(
   const systems: StreamingSetup[] = [];
   for (const { label, target } of named.value) {
     const { name } = target;
-    const urls = monitors.value(name).flatMap((list) => list.split(',').map((url) => url.trim()));
+    const urls = monitors.value(name).flatMap(commaList);
     const origins = v.safeParse(v.array(monitorOrigin), urls);
     if (!origins.success)
       return err({

@@ -15,7 +15,7 @@ it.each([
   expect(valueOf(readMonitors({ monitor: [`${text}, ${text}`] }, [], null))).toMatchObject([{ url }]);
 });
 
-it.each(['ada:secret@n1:8222', 'n1:8222?secret', 'nats://n1', 'n1,', 'secret=n1'])(
+it.each(['ada:secret@n1:8222', 'n1:8222?secret', 'nats://n1', ',', 'secret=n1'])(
   'refuses %s without quoting it',
   (text) => {
     const read = readMonitors({ monitor: [text] }, ['prod'], 'prod');

@@ -1,6 +1,7 @@
 import { err, ok, type Result } from '../../lib/result';
 import { parseUrl } from '../../transport/address';
 import { forCluster } from '../clusters/labels';
+import { commaList } from '../comma-list';
 import type { ServiceFlags } from '../command-line';
 import type { StartFailure } from '../failure';
 import { serverAddress } from '../nats/server-urls';
@@ -35,7 +36,7 @@ export function readMonitors(
             ? 'Leave out LABEL=, or give each cluster a --context LABEL=NAME.'
             : `Write --monitor LABEL=URLS, where LABEL is one of these: ${labels.join(', ')}.`,
       });
-    for (const address of value.split(',').map((text) => monitorAddress(text.trim()))) {
+    for (const address of commaList(value).map(monitorAddress)) {
       if (address === null)
         return err({
           problem: 'A --monitor is not the address of a monitoring port.',

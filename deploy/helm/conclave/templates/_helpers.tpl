@@ -67,6 +67,20 @@ labels:
   {{- $_ := set $options $option $paths }}
 {{- end }}
 {{- range $option, $value := .Values.options }}
+  {{- if kindIs "float64" $value }}
+    {{- if ge (float64 $value) 9007199254740992.0 }}
+      {{- fail (printf "Put the value of options.%s in quotes. As a number it has already lost its last digits." $option) }}
+    {{- end }}
+    {{- $value = int64 $value }}
+  {{- end }}
+  {{- /* JSON would turn a number into a float, which is printed with an exponent. */}}
+  {{- if kindIs "int64" $value }}
+    {{- $value = toString $value }}
+  {{- end }}
+  {{- /* These take one value with commas. The values of a repeatable option are joined with semicolons. */}}
+  {{- if and (kindIs "slice" $value) (has $option (list "server" "oidc-scopes")) }}
+    {{- $value = join "," $value }}
+  {{- end }}
   {{- $_ := set $options $option $value }}
 {{- end }}
 {{- toJson $options }}
