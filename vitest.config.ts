@@ -10,6 +10,8 @@ const streaming = '{src,scripts}/**/*.streaming.test.{ts,mjs}';
 /** Only for `npm run verify`. */
 const seldom = size === 'verify' ? [] : ['**/*.verify.real.test.{ts,mjs}'];
 const dear = size === 'quick' ? dearUnitTests() : [];
+/** Newer versions of Node have a `localStorage` of their own, which would hide that of jsdom. */
+const noWebStorage = ['--no-experimental-webstorage'].filter((flag) => process.allowedNodeEnvironmentFlags.has(flag));
 const cores = availableParallelism();
 
 /** Test files clean up after themselves: isolating them would cost a second each. */
@@ -23,7 +25,7 @@ export default defineConfig({
     environment: 'node',
     maxWorkers: cores,
     // Models are short-lived garbage, and most code runs too briefly for inlining to pay. Each saves a tenth of the CPU time.
-    execArgv: ['--max-semi-space-size=64', ...(size === 'verify' ? [] : ['--no-turbo-inlining'])],
+    execArgv: ['--max-semi-space-size=64', ...(size === 'verify' ? [] : ['--no-turbo-inlining']), ...noWebStorage],
     // A last resort: waits have their own timeouts, up to 30 s, with more specific errors.
     testTimeout: 60_000,
     hookTimeout: 120_000,

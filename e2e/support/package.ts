@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { npm, run } from '../../scripts/setup/run.mjs';
+import { runNpm as npm } from '../../scripts/setup/run.mjs';
 
 const packedSchema = v.object({
   filename: v.string(),
@@ -9,7 +9,7 @@ const packedSchema = v.object({
 
 /** Runs npm in the checkout and returns what it printed. */
 export async function runNpm(...args: readonly string[]): Promise<string> {
-  const { code, stdout, output } = await run(npm, args);
+  const { code, stdout, output } = await npm(args);
   if (code !== 0) throw new Error(`npm ${args.join(' ')} failed:\n${output.trim()}`);
   return stdout;
 }

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { delimiter } from 'node:path';
 import { natsToolVersion } from '../nats-server/lines.mjs';
 import { buildWithGo } from '../setup/go.mjs';
-import { cacheDirectory, run } from '../setup/run.mjs';
+import { cacheDirectory, programFile, run } from '../setup/run.mjs';
 
 const cache = `${cacheDirectory}/nats-cli`;
 const module_ = 'github.com/nats-io/natscli';
@@ -20,9 +20,11 @@ export async function ensureNatsCli() {
     if (version === undefined) throw new Error(`NATS_CLI does not point to the nats CLI: ${asked}`);
     return { path: asked, version, origin: 'NATS_CLI' };
   }
-  const kept = `${cache}/${natsToolVersion}/nats`;
+  const kept = `${cache}/${natsToolVersion}/${programFile('nats')}`;
   const present = [
-    ...(process.env['PATH'] ?? '').split(delimiter).map((folder) => ({ path: `${folder}/nats`, origin: 'PATH' })),
+    ...(process.env['PATH'] ?? '')
+      .split(delimiter)
+      .map((folder) => ({ path: `${folder}/${programFile('nats')}`, origin: 'PATH' })),
     { path: kept, origin: 'the cache' },
   ];
   for (const { path, origin } of present) {

@@ -11,7 +11,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { delimiter } from 'node:path';
-import { cacheDirectory, run } from '../setup/run.mjs';
+import { cacheDirectory, programFile, run } from '../setup/run.mjs';
 import { isAtLeast } from '../cluster/version.mjs';
 import { fromDebian, hasHash } from './debian.mjs';
 import { lines } from './lines.mjs';
@@ -21,6 +21,7 @@ import { lines } from './lines.mjs';
 /** @typedef {{ name: string, version: string, get: (work: string) => Promise<string> }} Source */
 
 const architecture = process.arch === 'x64' ? 'amd64' : process.arch;
+const binary = programFile('nats-server');
 
 /**
  * Returns a nats-server to run. For a given release line it is the newest patch, or else the newest obtainable. Without
@@ -72,7 +73,7 @@ async function findPresent(cache, line) {
     if (found === undefined) throw new Error(`NATS_SERVER names no nats-server: ${asked}`);
     return { path: asked, version: found, origin: 'NATS_SERVER' };
   }
-  const onPath = (process.env['PATH'] ?? '').split(delimiter).map((folder) => `${folder}/nats-server`);
+  const onPath = (process.env['PATH'] ?? '').split(delimiter).map((folder) => `${folder}/${binary}`);
   const places = [
     ...[asked ?? []].flat().map((path) => ({ path, origin: 'NATS_SERVER' })),
     ...onPath.map((path) => ({ path, origin: 'PATH' })),
@@ -95,7 +96,7 @@ function cached(cache, line) {
   return readdirSync(cache)
     .filter((name) => name.endsWith(`-${architecture}`) && fits(name, line))
     .sort((a, b) => b.localeCompare(a, 'en', { numeric: true }))
-    .map((name) => `${cache}/${name}/nats-server`);
+    .map((name) => `${cache}/${name}/${binary}`);
 }
 
 /**
@@ -140,7 +141,7 @@ async function fromGo(version, work) {
   if (isKnown.code !== 0) throw new Error(lastLine(isKnown.output) || 'no response within 10 s');
   const { code, output } = await run('go', ['install', module_], { env: { GOBIN: work, CGO_ENABLED: '0' } });
   if (code !== 0) throw new Error(lastLine(output));
-  return `${work}/nats-server`;
+  return `${work}/${binary}`;
 }
 
 /** @param {import('./lines.mjs').ReleasePin} pin @param {string} work */
@@ -158,7 +159,7 @@ async function fromRelease({ version, sha256 }, work) {
   if (!hasHash(archive, wanted)) throw new Error('the archive is not the pinned one: its SHA-256 differs');
   const { code, output } = await run('tar', ['-xzf', archive, '-C', work]);
   if (code !== 0) throw new Error(output.trim());
-  return `${work}/${name}/nats-server`;
+  return `${work}/${name}/${binary}`;
 }
 
 /**
@@ -177,8 +178,8 @@ async function keep(cache, path, origin, line) {
   const temporary = `${folder}/.${process.pid}`;
   copyFileSync(path, temporary);
   chmodSync(temporary, 0o755);
-  renameSync(temporary, `${folder}/nats-server`);
-  return { path: `${folder}/nats-server`, version, origin };
+  renameSync(temporary, `${folder}/${binary}`);
+  return { path: `${folder}/${binary}`, version, origin };
 }
 
 /** @param {string} path @returns {Promise<string | undefined>} such as `2.15.1` */

@@ -16,7 +16,7 @@
 export const lines = [
   {
     line: '2.15',
-    patch: '2.15.3',
+    patch: '2.15.4',
     debian: {
       suite: 'forky',
       version: '2.15.1',
@@ -25,8 +25,17 @@ export const lines = [
         arm64: '68923b614b6b5594bbd63ffdce7258c2155ec448fb4cb7efd099bf9273eca128',
       },
     },
+    release: {
+      version: '2.15.1',
+      sha256: {
+        'linux-amd64': 'bf5edc7b1ce98e885c368cb43a886eb148dc5d0551d99f3cf6141fb5e1954c70',
+        'linux-arm64': 'e2fbab4cad7d3c76e3052eb959570393c9d73ba756b70bf8e9eea61e9ae6d49c',
+        'darwin-amd64': '3cba5976a4fbd022669d3401cab4147faeb2b4c079712c882edb9ae4e52feb06',
+        'darwin-arm64': 'ed0fe39222ec2e317c4d0e1a9cdc16c63ec523d94f9355d24a902a4db2655ffd',
+      },
+    },
   },
-  { line: '2.14', patch: '2.14.10' },
+  { line: '2.14', patch: '2.14.11' },
   { line: '2.12', patch: '2.12.15' },
   { line: '2.11', patch: '2.11.17' },
   {

@@ -23,11 +23,37 @@ const packages = {
 export async function ensureFromConda(...programs) {
   const prefix = `${cacheDirectory}/conda`;
   const missing = programs.filter((name) => onPath([name]) === undefined && !existsSync(`${prefix}/bin/${name}`));
-  if (missing.length > 0) {
-    const options = ['--yes', '--prefix', prefix, '--channel', 'conda-forge'];
-    const verb = existsSync(`${prefix}/conda-meta`) ? 'install' : 'create';
-    const { code, output } = await run('micromamba', [verb, ...options, ...missing.map((name) => packages[name])]);
-    if (code !== 0) throw new Error(`Put ${missing.join(', ')} on PATH, or install micromamba.\n${output.trim()}`);
-  }
+  const wanted = missing.map((name) => packages[name]);
+  if (missing.length > 0) await installFromConda(prefix, wanted, `Put ${missing.join(', ')} on PATH`);
   return { PATH: `${process.env['PATH'] ?? ''}${delimiter}${prefix}/bin` };
+}
+
+/**
+ * @param {string} line of Node, such as `22` or `20.19`
+ * @returns {Promise<string>} the folder with its `node` and its `npm`
+ */
+export async function ensureNodeFromConda(line) {
+  const prefix = `${cacheDirectory}/conda-node-${line}`;
+  if (!existsSync(`${prefix}/bin/node`))
+    await installFromConda(prefix, [`nodejs=${line}`], `Unpack Node ${line} into ${prefix}`);
+  return `${prefix}/bin`;
+}
+
+/**
+ * @param {string} prefix
+ * @param {readonly string[]} wanted packages
+ * @param {string} otherWay for someone without micromamba
+ */
+export async function installFromConda(prefix, wanted, otherWay) {
+  const verb = existsSync(`${prefix}/conda-meta`) ? 'install' : 'create';
+  const { code, output } = await run('micromamba', [
+    verb,
+    '--yes',
+    '--prefix',
+    prefix,
+    '--channel',
+    'conda-forge',
+    ...wanted,
+  ]);
+  if (code !== 0) throw new Error(`${otherWay}, or install micromamba.\n${output.trim()}`);
 }

@@ -1,6 +1,6 @@
 // @ts-check
 import { existsSync, readFileSync } from 'node:fs';
-import { npm, root, run } from './run.mjs';
+import { root, runNpm } from './run.mjs';
 
 /** The npm that started this script passes its options on, such as `--global`, `--dry-run` or `--omit=dev`. */
 const intoTheCheckout = [
@@ -11,7 +11,7 @@ const intoTheCheckout = [
 /** Runs `npm ci` unless the installed packages match the lock file. Returns whether it ran. */
 export async function ensureDependencies() {
   if (isInstalled(root)) return false;
-  const { code, output } = await run(npm, ['ci', '--no-audit', '--no-fund', ...intoTheCheckout]);
+  const { code, output } = await runNpm(['ci', '--no-audit', '--no-fund', ...intoTheCheckout]);
   if (code !== 0) throw new Error(`npm ci failed:\n${output.trim()}`);
   return true;
 }

@@ -1,12 +1,14 @@
 // @ts-check
 import { existsSync } from 'node:fs';
 import { delimiter } from 'node:path';
-import { run } from './run.mjs';
+import { programFile, run } from './run.mjs';
 
 /** @param {readonly string[]} names @returns {string | undefined} the path of the first that is on PATH */
 export function onPath(names) {
   const folders = (process.env['PATH'] ?? '').split(delimiter);
-  return names.flatMap((name) => folders.map((folder) => `${folder}/${name}`)).find((path) => existsSync(path));
+  return names
+    .flatMap((name) => folders.map((folder) => `${folder}/${programFile(name)}`))
+    .find((path) => existsSync(path));
 }
 
 export function mayInstall() {

@@ -1,5 +1,7 @@
 // @ts-check
 import { spawn } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 /** The checkout's path, without a trailing slash. */
@@ -52,8 +54,19 @@ export function run(command, args, options = {}) {
   });
 }
 
-/** `npm` and `npx` are wrapper scripts on Windows. */
-export const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm';
+/**
+ * Runs the npm that has started this script. On Windows `npm` is a batch file, which Node does not run without a shell.
+ * @param {readonly string[]} args
+ */
+export function runNpm(args) {
+  const started = process.env['npm_execpath'] ?? '';
+  const besideNode = join(dirname(process.execPath), 'node_modules/npm/bin/npm-cli.js');
+  const script = [started, besideNode].find((path) => path.endsWith('npm-cli.js') && existsSync(path));
+  return script === undefined ? run('npm', args) : run(process.execPath, [script, ...args]);
+}
+
+/** @param {string} name of a program @returns {string} the name of its file */
+export const programFile = (name) => (process.platform === 'win32' ? `${name}.exe` : name);
 
 /**
  * Runs an installed package's binary by its file, without a shell or `npx`.

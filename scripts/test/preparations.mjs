@@ -4,7 +4,7 @@ import { newestLine } from '../nats-server/lines.mjs';
 import { prepareLines } from '../nats-server/tested-lines.mjs';
 import { demoBuild, ensureBuild, productionBuild, serviceBuild } from '../setup/build.mjs';
 import { ensureChromium } from '../setup/chromium.mjs';
-import { npm, run, runPackage } from '../setup/run.mjs';
+import { run, runNpm, runPackage } from '../setup/run.mjs';
 import { command, countBrowserTests } from './runners.mjs';
 
 /** @typedef {Record<string, Parameters<import('./tally.mjs').Tally['step']>[1]>} Steps */
@@ -13,7 +13,7 @@ import { command, countBrowserTests } from './runners.mjs';
 const script =
   (name, ...args) =>
   () =>
-    command(run(npm, ['run', '--silent', name, '--', ...args]));
+    command(runNpm(['run', '--silent', name, '--', ...args]));
 
 /**
  * @param {Record<string, string>} env gets the variables that lead the tests to their servers and their browser

@@ -145,7 +145,8 @@ export const guards = {
   'deploy/chart': ['deploy/helm/'],
   'deploy/image': ['deploy/Dockerfile', 'deploy/compose.yaml', 'deploy/helm/', 'src/service/log/'],
   'single-sign-on': [...within('src/service', 'access/ oidc/'), exampleOf('oauth2-proxy.cfg')],
-  'service/tenants': within('src/service', 'files/ frames/'),
+  keycloak: ['src/service/oidc/'],
+  'service/tenants': within('src/service', 'files/ frames/ guard/turns'),
   'wall/failures': [...within('src', 'app/wall pages/wall/ flows/walls/ service/walls/'), 'wall.html', 'public/wall-'],
   'wall/memory': ['src/pages/wall/', 'src/widgets/wall/'],
   'permissions/nats': ['src/domain/session/access/', 'examples/embed/permissions.mjs'],
@@ -153,6 +154,7 @@ export const guards = {
   markup: ['src/text/literal', 'src/text/translator', 'src/ui/message'],
   embed: ['src/sdk/', 'src/app/frame/', 'examples/embed/', 'embed.html'],
   package: ['package.json', 'vite.service.config.ts', 'scripts/prepare.mjs'],
+  node: ['package.json', 'scripts/setup/run.mjs', 'scripts/setup/node-version.mjs'],
   'streaming/engine': ['collect', 'commands', 'domain', 'wire'].map((layer) => `src/${layer}/streaming/`),
   'streaming/pages': ['src/pages/streaming/', 'src/flows/streaming-move/', 'src/engine/modules/streaming'],
   properties: [

@@ -6,6 +6,7 @@ import { prepareLines } from '../nats-server/tested-lines.mjs';
 import { demoBuild, ensureBuild, productionBuild, serviceBuild } from '../setup/build.mjs';
 import { ensureChromium } from '../setup/chromium.mjs';
 import { ensureFromConda } from '../setup/conda.mjs';
+import { ensureKeycloak } from '../setup/keycloak.mjs';
 import { ensureOtherBrowsers } from '../setup/other-browsers.mjs';
 import { install, mayInstall, onPath } from '../setup/programs.mjs';
 import { ensureStreamingServer } from '../streaming/ensure.mjs';
@@ -22,6 +23,7 @@ const providers = {
   Alertmanager: async () => ({ ALERTMANAGER: await ensureAlertmanager() }),
   Prometheus: () => ensureFromConda('prometheus'),
   'oauth2-proxy': () => ensureFromConda('oauth2-proxy'),
+  Keycloak: ensureKeycloak,
   Kubernetes: () => ensureFromConda('helm', 'kubectl', 'kube-apiserver', 'etcd'),
   'container tools': async () => {
     const isMissing = () => ['buildah', 'runc', 'ip'].some((name) => onPath([name]) === undefined);

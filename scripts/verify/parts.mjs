@@ -276,6 +276,11 @@ export const parts = {
     ...checks('single-sign-on.check', '--workers=3'),
     needs: ['browser', 'oauth2-proxy'],
   },
+  keycloak: {
+    what: 'A real Keycloak, set up as the manual says: a changed group, logout, sign-out, two browsers, a new secret',
+    ...checks('checks/keycloak/'),
+    needs: ['browser', 'Keycloak'],
+  },
   'service/tenants': {
     what: "Large fetches, series and key lists within 512 MiB, and another tenant's reads meanwhile (needs root)",
     ...checks('service/tenants.check'),
@@ -315,6 +320,11 @@ export const parts = {
     what: 'Installing from the packed file and from a git URL, then every screen without a WebSocket listener',
     ...checks('package.check'),
     load: 'busy',
+  },
+  node: {
+    what: '`npm test`, `npm start` and the packed service on Node 20.19, 22, 24 and 26, each in a fresh copy',
+    ...checks('node-lines.check'),
+    load: 'suite',
   },
   'streaming/engine': {
     what: 'NATS Streaming and the move to JetStream, in Node',
