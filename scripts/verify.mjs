@@ -120,7 +120,9 @@ async function verify({ chosen, filters, endsAt }) {
 
 /** @param {readonly import('./verify/schedule.mjs').Job[]} jobs */
 function printEstimate(jobs) {
-  console.log(`Parts: ${jobs.length}. By their last times, they take ${minutesOf(expectedSeconds(jobs, places()))}.`);
+  console.log(
+    `Parts: ${jobs.length}. By their last times, they take at least ${minutesOf(expectedSeconds(jobs, places()))}.`,
+  );
 }
 
 function places() {

@@ -4,7 +4,17 @@
  * core. There are places for such parts, and other places for those that keep a core busy. Whenever a place is free, the
  * first part of its kind in the queue starts. A suite is a busy part with a worker for each core, so only one runs at a
  * time. A part that measures time has the machine to itself.
+ *
+ * The places are only an upper limit, because a part that waits can still need half a core. A further part starts only
+ * while the cores have time to spare. Without that, checks fail because their own processes are starved.
  */
+import { cpus } from 'node:os';
+import { setTimeout as sleep } from 'node:timers/promises';
+
+/** Long enough to span the bursts of a part that starts servers and a browser. */
+const watchMs = 15_000;
+/** What a part that mostly waits may need. */
+const spareCores = 0.7;
 
 /** @typedef {'waiting' | 'busy' | 'suite' | 'alone'} Load */
 /** @typedef {{ load: Load, seconds: number }} Job `seconds`: how long it took last time */
@@ -38,23 +48,32 @@ export function inOrder(jobs, isTimeLimited) {
  * @param {readonly T[]} jobs in order
  * @param {Places} places
  * @param {(job: T) => Promise<void>} run
+ * @param {() => Promise<boolean>} [hasRoom] watches the machine for a while
  */
-export async function runSideBySide(jobs, places, run) {
+export async function runSideBySide(jobs, places, run, hasRoom = hasSpareCores) {
   const queue = [...jobs];
   /** @type {Map<T, Promise<unknown>>} */
   const running = new Map();
   while (queue.length + running.size > 0) {
-    const next = takeNext(queue, [...running.keys()], places);
+    const next = nextToStart(queue, [...running.keys()], places);
     if (next === undefined) await Promise.race(running.values());
-    else {
+    else if (running.size === 0 || (await hasRoom())) {
+      queue.splice(queue.indexOf(next), 1);
       const ending = run(next).finally(() => running.delete(next));
       running.set(next, ending);
     }
   }
 }
 
+async function hasSpareCores() {
+  const idleMs = () => cpus().reduce((sum, { times }) => sum + times.idle, 0);
+  const before = idleMs();
+  await sleep(watchMs);
+  return (idleMs() - before) / watchMs >= spareCores;
+}
+
 /**
- * How long `runSideBySide` takes if each job takes as long as last time.
+ * How long `runSideBySide` takes at best: if each job takes as long as last time, and the cores always have room.
  * @param {readonly Job[]} jobs in order
  * @param {Places} places
  */
@@ -64,23 +83,26 @@ export function expectedSeconds(jobs, places) {
   const running = [];
   let now = 0;
   while (queue.length + running.length > 0) {
-    const next = takeNext(queue, running, places);
+    const next = nextToStart(queue, running, places);
     if (next === undefined) now = running.shift()?.endsAt ?? now;
-    else running.push({ ...next, endsAt: now + next.seconds });
+    else {
+      queue.splice(queue.indexOf(next), 1);
+      running.push({ ...next, endsAt: now + next.seconds });
+    }
     running.sort((a, b) => a.endsAt - b.endsAt);
   }
   return now;
 }
 
 /**
- * Removes the first job that may start now from the queue.
+ * The first job of the queue for which a place is free.
  * @template {Job} T
- * @param {T[]} queue
+ * @param {readonly T[]} queue
  * @param {readonly Job[]} running
  * @param {Places} places
  * @returns {T | undefined}
  */
-function takeNext(queue, running, places) {
+function nextToStart(queue, running, places) {
   const count = (/** @type {Load} */ kind) => running.filter(({ load }) => load === kind).length;
   if (count('alone') > 0) return undefined;
   const hasBusyPlace = count('busy') + count('suite') < places.busy;
@@ -90,6 +112,5 @@ function takeNext(queue, running, places) {
     suite: hasBusyPlace && count('suite') === 0,
     alone: running.length === 0,
   };
-  const at = queue.findIndex(({ load }) => mayStart[load]);
-  return at < 0 ? undefined : queue.splice(at, 1)[0];
+  return queue.find(({ load }) => mayStart[load]);
 }

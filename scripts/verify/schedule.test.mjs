@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { expectedSeconds, inOrder, placesFor, runSideBySide } from './schedule.mjs';
 
 /** @param {string} name @param {import('./schedule.mjs').Load} load @param {number} seconds */
@@ -14,21 +14,34 @@ const jobs = [
 ];
 const places = { busy: 1, waiting: 2 };
 
-test('a part that measures time runs alone, and the others fill the places of their kind', async ({
-  onTestFinished,
-}) => {
+/** @param {typeof jobs} queue @param {() => Promise<boolean>} hasRoom @returns the second at which each starts */
+async function startsOf(queue, hasRoom) {
   vi.useFakeTimers({ now: 0 });
   onTestFinished(() => void vi.useRealTimers());
   /** @type {Record<string, number>} */
   const startedAt = {};
-  const ending = runSideBySide(inOrder(jobs, false), places, ({ name, seconds }) => {
+  const run = (/** @type {typeof jobs[number]} */ { name, seconds }) => {
     startedAt[name] = Date.now() / 1000;
     return new Promise((resolve) => setTimeout(resolve, seconds * 1000));
-  });
-  await Promise.all([ending, vi.runAllTimersAsync()]);
+  };
+  await Promise.all([runSideBySide(queue, places, run, hasRoom), vi.runAllTimersAsync()]);
+  return startedAt;
+}
+
+test('a part that measures time runs alone, and the others fill the places of their kind', async () => {
+  const startedAt = await startsOf(inOrder(jobs, false), () => Promise.resolve(true));
   expect(startedAt).toEqual({ timing: 0, soak: 1, medium: 1, 'other suite': 1, suite: 6, short: 7 });
   expect(Date.now() / 1000).toBe(11);
   expect(expectedSeconds(inOrder(jobs, false), places)).toBe(11);
+});
+
+test('a free place stays empty while the cores are busy, unless nothing runs', async () => {
+  const queue = [job('a', 'waiting', 10), job('b', 'waiting', 1)];
+  const roomFrom = (/** @type {number} */ second) => () =>
+    new Promise((resolve) => setTimeout(() => resolve(Date.now() >= second * 1000), 1000));
+  expect(await startsOf(queue, roomFrom(4))).toEqual({ a: 0, b: 4 });
+  vi.useRealTimers();
+  expect(await startsOf(queue, roomFrom(Infinity))).toEqual({ a: 0, b: 10 });
 });
 
 test('a part that measures time does not start beside another', () => {

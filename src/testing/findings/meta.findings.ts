@@ -168,9 +168,9 @@ it('no leader although all peers respond, and two leaders', { timeout }, async (
   const cluster = await start({ names: ['n1', 'n2', 'n3', 'n4'], separateRoutes: true });
   await createStream(cluster, 'n1', 'A', 1);
   await elect(cluster, 'n2');
+  const { prove, incidents } = await watch(cluster, 'n4');
   // Out of the meta group, n4 reaches all of its peers when they no longer reach each other.
   await ask(cluster, 'n1', 'admin', '$JS.API.SERVER.REMOVE', { peer: 'n4' });
-  const { prove, incidents } = await watch(cluster, 'n4');
   await prove({
     code: 'metaLeaderless',
     severity: 'P1',
