@@ -9,7 +9,6 @@ import { expect, test } from '@playwright/test';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import { ensureNodeFromConda } from '../../scripts/setup/conda.mjs';
 import { root } from '../../scripts/setup/run.mjs';
 import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { startScriptedServer } from '../../src/testing/scripted-server/scripted-server';
@@ -24,27 +23,27 @@ const ofThisRun = /^(npm_|CONCLAVE_|PW_|PLAYWRIGHT_TEST|TEST_|FORCE_COLOR$|CI$|N
 
 test.afterEach(stopServices);
 
-async function freshCopy(line: string) {
+async function freshCopy(programs: string) {
   const folder = mkdtempSync(join(tmpdir(), 'conclave-node-'));
   const files = await outputOf('git', '-C', root, 'ls-files', '-z', '--cached', '--others', '--exclude-standard');
   for (const file of files.split('\0').filter((one) => one !== '' && existsSync(join(root, one))))
     cpSync(join(root, file), join(folder, file));
   const env = {
     ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !ofThisRun.test(name))),
-    PATH: `${await ensureNodeFromConda(line)}${delimiter}${process.env['PATH']}`,
+    PATH: `${programs}${delimiter}${process.env['PATH']}`,
     NATS_SERVER: (await ensureNatsServer({ line: newestLine })).path,
   };
   const options = { cwd: folder, env };
   return {
     folder,
-    async run(program: string, ...args: string[]) {
+    run: async (program: string, ...args: string[]) => {
       const ended = promisify(execFile)(program, args, { ...options, maxBuffer: 2 ** 26 });
       const fail = (error: Error & { stdout: string }) =>
         Promise.reject(new Error(`${error.message}\n${error.stdout}`));
       return (await ended.catch(fail)).stdout.trim();
     },
     /** Runs `use` with the output up to `ready`, and then interrupts the program as a terminal does. */
-    async whileRunning(words: readonly string[], ready: RegExp, use: (output: string) => Promise<void>) {
+    whileRunning: async (words: readonly string[], ready: RegExp, use: (output: string) => Promise<void>) => {
       const child = spawn(words[0]!, words.slice(1), { ...options, detached: true });
       const closed = once(child, 'close');
       let output = '';
@@ -64,9 +63,9 @@ async function freshCopy(line: string) {
   };
 }
 
-for (const line of ['20.19', '22', '24', '26']) {
+for (const [line, programs] of JSON.parse(process.env['NODE_LINES'] ?? '[]') as [string, string][]) {
   test(`Node ${line}`, async ({ page }) => {
-    const { folder, run, whileRunning } = await freshCopy(line);
+    const { folder, run, whileRunning } = await freshCopy(programs);
     afterServices(() => rmSync(folder, { recursive: true }));
     const version = await run('node', '--version');
     expect(version).toMatch(`v${line}.`);

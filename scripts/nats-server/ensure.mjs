@@ -122,7 +122,7 @@ export function sources(line, say) {
       archives.push({ name: 'release archive', version: release.version, get: (work) => fromRelease(release, work) });
   }
   /** @type {Source[]} */
-  const built = wanted.slice(0, 1).map(({ patch }) => ({
+  const built = (wanted[0]?.patches ?? []).map((patch) => ({
     name: 'go install',
     version: patch,
     get: (/** @type {string} */ work) => fromGo(patch, work),

@@ -36,7 +36,12 @@ describe('choosing a nats-server', () => {
   const namesOf = (line) => sources(line, () => undefined).map(({ name, version }) => `${name} ${version}`);
 
   test('for a release line, tries the newest patch first, and the quickest source among equals', () => {
-    expect(namesOf('2.15')).toEqual(['go install 2.15.4', 'Debian forky 2.15.1', 'release archive 2.15.1']);
+    expect(namesOf('2.15')).toEqual([
+      'go install 2.15.4',
+      'go install 2.15.3',
+      'Debian forky 2.15.1',
+      'release archive 2.15.1',
+    ]);
     expect(namesOf('2.12')).toEqual(['go install 2.12.15']);
     expect(namesOf('2.10')).toEqual(['Debian trixie 2.10.27', 'go install 2.10.27', 'release archive 2.10.10']);
   });
@@ -46,6 +51,7 @@ describe('choosing a nats-server', () => {
       'Debian forky 2.15.1',
       'Debian trixie 2.10.27',
       'go install 2.15.4',
+      'go install 2.15.3',
       'release archive 2.15.1',
       'release archive 2.10.10',
     ]);

@@ -9,14 +9,15 @@
 /** @typedef {{ version: string, sha256: Record<string, string> }} ReleasePin `sha256` by platform */
 
 /**
- * `patch` is what Go builds. `debian` is the package `nats-server_<version>_<arch>.deb` of a suite, `release` the official
+ * `patches` are what Go builds: the newest, then the last one that an older Go can build.
+ * `debian` is the package `nats-server_<version>_<arch>.deb` of a suite, `release` the official
  * archive `nats-server-v<version>-<platform>.tar.gz` with its hash from SHA256SUMS.
- * @type {readonly { line: Line, patch: string, debian?: DebianPin, release?: ReleasePin }[]}
+ * @type {readonly { line: Line, patches: readonly string[], debian?: DebianPin, release?: ReleasePin }[]}
  */
 export const lines = [
   {
     line: '2.15',
-    patch: '2.15.4',
+    patches: ['2.15.4', '2.15.3'],
     debian: {
       suite: 'forky',
       version: '2.15.1',
@@ -35,12 +36,12 @@ export const lines = [
       },
     },
   },
-  { line: '2.14', patch: '2.14.11' },
-  { line: '2.12', patch: '2.12.15' },
-  { line: '2.11', patch: '2.11.17' },
+  { line: '2.14', patches: ['2.14.11', '2.14.10'] },
+  { line: '2.12', patches: ['2.12.15'] },
+  { line: '2.11', patches: ['2.11.17'] },
   {
     line: '2.10',
-    patch: '2.10.27',
+    patches: ['2.10.27'],
     debian: {
       suite: 'trixie',
       version: '2.10.27',
@@ -61,7 +62,7 @@ export const lines = [
   // Read-only support: its accounts cannot be administered through the system account.
   {
     line: '2.9',
-    patch: '2.9.10',
+    patches: ['2.9.10'],
     debian: {
       suite: 'bookworm',
       version: '2.9.10',

@@ -5,7 +5,7 @@ import { newestLine } from '../nats-server/lines.mjs';
 import { prepareLines } from '../nats-server/tested-lines.mjs';
 import { demoBuild, ensureBuild, productionBuild, serviceBuild } from '../setup/build.mjs';
 import { ensureChromium } from '../setup/chromium.mjs';
-import { ensureFromConda } from '../setup/conda.mjs';
+import { ensureFromConda, ensureNodeFromConda } from '../setup/conda.mjs';
 import { ensureKeycloak } from '../setup/keycloak.mjs';
 import { ensureOtherBrowsers } from '../setup/other-browsers.mjs';
 import { install, mayInstall, onPath } from '../setup/programs.mjs';
@@ -24,6 +24,11 @@ const providers = {
   Prometheus: () => ensureFromConda('prometheus'),
   'oauth2-proxy': () => ensureFromConda('oauth2-proxy'),
   Keycloak: ensureKeycloak,
+  'lines of Node': async () => {
+    const folders = [];
+    for (const line of ['20.19', '22', '24', '26']) folders.push([line, await ensureNodeFromConda(line)]);
+    return { NODE_LINES: JSON.stringify(folders) };
+  },
   Kubernetes: () => ensureFromConda('helm', 'kubectl', 'kube-apiserver', 'etcd'),
   'container tools': async () => {
     const isMissing = () => ['buildah', 'runc', 'ip'].some((name) => onPath([name]) === undefined);

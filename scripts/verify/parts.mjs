@@ -324,6 +324,7 @@ export const parts = {
   node: {
     what: '`npm test`, `npm start` and the packed service on Node 20.19, 22, 24 and 26, each in a fresh copy',
     ...checks('node-lines.check'),
+    needs: ['newest server', 'browser', 'lines of Node'],
     load: 'suite',
   },
   'streaming/engine': {

@@ -46,8 +46,12 @@ async function runProgram(): Promise<void> {
   const log = line.ok ? logOf(line.value) : terminal;
   for (const doubt of doubtsAboutVariables(process.env)) log.warn(doubt, atStart);
   const result = line.ok ? await run(line.value, log) : line;
-  if (result.ok) return log.say(result.value, atStart);
-  log.explain(withItsVariables(result.error, args, process.env), atStart);
+  if (result.ok) log.say(result.value, atStart);
+  else fail(result.error, args, log);
+}
+
+function fail(failure: StartFailure, args: readonly string[], log: Terminal): never {
+  log.explain(withItsVariables(failure, args, process.env), atStart);
   process.exit(isCheck(args) ? checkCodes.unknown : 1);
 }
 

@@ -81,13 +81,14 @@ export async function startProvider(folder: string, callback: string, like: Prov
   };
   provider.use(async (context: KoaContextWithOIDC, next) => {
     await next();
-    const { route, params, entities } = context.oidc ?? {};
+    if (!Object.hasOwn(context, 'oidc')) return;
+    const { route, params, entities } = context.oidc;
     const body = context.body as TokenResponse;
     if (route === 'userinfo' && context.status === 401 && mode.refusesUserInfoWith !== undefined) {
       context.remove('WWW-Authenticate');
       Object.assign(context, { body: 'Forbidden', status: mode.refusesUserInfoWith });
     }
-    if (route === 'revocation' && mode.revokes === 'person') await withdrawTokens(entities.RefreshToken!.accountId!);
+    if (route === 'revocation' && mode.revokes === 'person') await withdrawTokens(entities.RefreshToken!.accountId);
     if (route !== 'token') return;
     if (body.error === 'invalid_client' && mode.wrongSecret !== undefined) body.error = mode.wrongSecret;
     if (body.error !== undefined) return;
@@ -108,7 +109,7 @@ export async function startProvider(folder: string, callback: string, like: Prov
       isOffline = url.searchParams.get('access_type') === 'offline' && /consent/.test(url.searchParams.get('prompt')!);
       // The library drops offline_access unless the request asks for consent.
       if (mode.offline !== 'consent')
-        url.searchParams.set('prompt', `consent ${url.searchParams.get('prompt')?.match(/login/) ?? ''}`.trim());
+        url.searchParams.set('prompt', `consent ${url.searchParams.get('prompt')?.match(/login/)?.[0] ?? ''}`.trim());
       request.url = url.pathname + url.search;
     }
     if (behaviour.isDown) response.destroy();

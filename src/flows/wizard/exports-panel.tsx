@@ -36,7 +36,7 @@ interface ToolConfigs {
 /** Adds to each export which fields its tool cannot express. */
 export function withCaveats(t: Translate, texts: FormTexts, { cli, json, kubernetes, terraform }: ToolConfigs) {
   const note = (why: 'byFile' | 'missing', fields: readonly string[]) =>
-    fields.length === 0 ? '' : t(`wizard:review.${why}`, { fields: formatList(fields.map(texts.label), 'comma') });
+    fields.length === 0 ? '' : t(`exports:${why}`, { fields: formatList(fields.map(texts.label), 'comma') });
   return {
     cli: { text: cli.text, note: note('byFile', cli.byFile) },
     json: { text: printable(json), note: '' },
@@ -68,21 +68,21 @@ export function ExportsPanel({ exports, command, warning }: ExportsPanelProps) {
   };
   return (
     <details className="rounded-panel border border-line bg-panel" data-testid="wizard-export" data-form={form}>
-      <summary className="type-section cursor-pointer px-3 py-2">{t('wizard:review.exports')}</summary>
+      <summary className="type-section cursor-pointer px-3 py-2">{t('exports:title')}</summary>
       <div className="flex flex-col gap-2 border-t border-line p-3">
         {warning}
         <div className="overflow-x-auto">
           <Segmented
-            label={t('wizard:review.copyAs')}
+            label={t('exports:copyAs')}
             current={form}
-            options={[...forms, 'request' as const].map((id) => ({ id, label: t(`wizard:review.form.${id}`) }))}
+            options={[...forms, 'request' as const].map((id) => ({ id, label: t(`exports:form.${id}`) }))}
             onChoose={setForm}
           />
         </div>
         {form === 'request' ? (
           <Request command={command} />
         ) : (
-          <Exported label={t(`wizard:review.form.${form}`)} {...(form === 'cli' ? cli : exports[form])} />
+          <Exported label={t(`exports:form.${form}`)} {...(form === 'cli' ? cli : exports[form])} />
         )}
       </div>
     </details>
@@ -95,7 +95,7 @@ function Request({ command }: { readonly command: Command }) {
   const plan = usePlan(command);
   if (plan === null) return <p role="status">{t('actions:planning')}</p>;
   const request = plan.ok ? plan.value.request : null;
-  if (request === null) return <p className="text-text-2">{t('wizard:review.noRequest')}</p>;
+  if (request === null) return <p className="text-text-2">{t('exports:noRequest')}</p>;
   const { over, subject, body } = request;
   const label =
     over === undefined ? t('actions:request') : t('actions:requestOver', { account: literal(nameOf(over)) });
@@ -117,14 +117,14 @@ function Exported({ label, text, note, choices }: ExportText & { readonly label:
       {note !== '' && <p className="text-warn-ink">{note}</p>}
       {choices !== undefined && (
         <RadioField
-          label={t('wizard:review.resourceName.label')}
-          hint={t('wizard:review.resourceName.hint')}
+          label={t('exports:resourceName.label')}
+          hint={t('exports:resourceName.hint')}
           value={chosen}
           onValue={setChosen}
           options={(['current', 'earlier'] as const).map((value) => ({
             value,
             label: choices[value].name,
-            help: t(`wizard:review.resourceName.${value}`),
+            help: t(`exports:resourceName.${value}`),
           }))}
         />
       )}

@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { ok } from '../../lib/result';
 import { valueOf } from '../../testing/nats-home';
 import { readOidcSetup } from './oidc-setup';
@@ -6,22 +6,20 @@ import { IdentityProvider } from './provider';
 
 const entra = 'https://login.microsoftonline.com';
 
-// No request leaves this process. Under the names for several tenants, Entra ID leaves the tenant open.
-vi.mock('./provider-fetch', async (original) => ({
-  ...(await original()),
-  providerFetch: () => (address: string) => {
-    const issuer = address.replace(/\/\.well-known.*/, '').replace(/common|organizations/, '{tenantid}');
-    return Promise.resolve(Response.json({ issuer, authorization_endpoint: `${issuer}/authorize` }));
-  },
-}));
+/** No request leaves this process. Under the names for several tenants, Entra ID leaves the tenant open. */
+function fetchDiscovery(address: string) {
+  const issuer = address.replace(/\/\.well-known.*/, '').replace(/common|organizations/, '{tenantid}');
+  return Promise.resolve(Response.json({ issuer, authorization_endpoint: `${issuer}/authorize` }));
+}
 
 const setupWith = (flags: object) =>
   readOidcSetup(() => ok(new Map()), { 'oidc-issuer': `${entra}/7f3a/v2.0`, 'oidc-client-id': 'c', ...flags }, {});
 const signInUrl = (flags: object, isAfresh = false) =>
-  new IdentityProvider(valueOf(setupWith(flags)), 'https://console.example.com/oidc/callback').signInUrl(
-    { state: 's', nonce: 'n', verifier: 'v' },
-    isAfresh,
-  );
+  new IdentityProvider(
+    valueOf(setupWith(flags)),
+    'https://console.example.com/oidc/callback',
+    fetchDiscovery,
+  ).signInUrl({ state: 's', nonce: 'n', verifier: 'v' }, isAfresh);
 
 it.each(['common', 'organizations'])('refuses the issuer "%s", which stands for every tenant', async (name) => {
   expect(await signInUrl({ 'oidc-issuer': `${entra}/${name}/v2.0` })).toMatchObject({

@@ -52,6 +52,7 @@ export class IdentityProvider {
   constructor(
     private readonly setup: OidcSetup,
     private readonly callback: string,
+    private readonly fetch = providerFetch(setup),
   ) {}
 
   /** Fails if the provider cannot be used. */
@@ -130,7 +131,9 @@ export class IdentityProvider {
     const found = await this.check();
     if (!found.ok) return found;
     if (found.value.serverMetadata().userinfo_endpoint === undefined) return ok({});
-    return client.fetchUserInfo(found.value, accessToken, subject).then(ok, (error) => err(faultOfUserInfo(error)));
+    return client
+      .fetchUserInfo(found.value, accessToken, subject)
+      .then(ok, (error: unknown) => err(faultOfUserInfo(error)));
   }
 
   async #ask<T>(request: (config: client.Configuration) => Promise<T>): Asked<T> {
@@ -146,7 +149,7 @@ export class IdentityProvider {
   async #discover(): Promise<client.Configuration> {
     const { issuer, clientId, clientSecret } = this.setup;
     const config = await client.discovery(issuer, clientId, undefined, authentication(orThrow(clientSecret())), {
-      [client.customFetch]: providerFetch(this.setup),
+      [client.customFetch]: this.fetch,
       timeout: timeoutSeconds.discovery,
       // oxlint-disable-next-line typescript/no-deprecated -- marked only as a warning; such an issuer is on this machine
       execute: issuer.protocol === 'http:' ? [client.allowInsecureRequests] : [],

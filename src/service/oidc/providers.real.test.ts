@@ -23,9 +23,10 @@ type Sent = Record<string, string>;
 const patient = { timeout: 30_000 };
 const login = { user: 'admin', password: 'correct horse battery' };
 const hour = 3_600_000;
+const { now } = Date;
 
 async function serviceWith(like: ProviderName, { hasRecipe = true, roles = '@dev:viewer' } = {}) {
-  const [folder, port, { now }] = [makeTemporaryFolder(), await choosePort(), Date];
+  const [folder, port] = [makeTemporaryFolder(), await choosePort()];
   const url = `http://127.0.0.1:${port}`;
   let skipped = 0;
   Date.now = () => now() + skipped;
@@ -76,7 +77,7 @@ async function serviceWith(like: ProviderName, { hasRecipe = true, roles = '@dev
     signIn: async () => (await finishSignIn(await provider.beginSignIn(`${url}/oidc/start`, 'ann'))).headers,
     signOut: (headers: Sent) => session(headers, 'DELETE'),
     /** After such a pause, the provider is asked before a session is used. */
-    after(pause: number, ...browsers: Sent[]) {
+    after: (pause: number, ...browsers: Sent[]) => {
       skipped += pause;
       return Promise.all(browsers.map(standing));
     },

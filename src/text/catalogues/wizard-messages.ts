@@ -5,6 +5,7 @@ import restore from './en/restore';
 import streamFields from './en/stream-fields';
 import streamRules from './en/stream-rules';
 import walls from './en/walls';
+import exportTexts from './en/exports';
 import wizard from './en/wizard';
 
 /** Words of every field and rule: loaded with the first wizard. */
@@ -16,5 +17,6 @@ export const wizardMessages = {
   'stream-fields': streamFields,
   'stream-rules': streamRules,
   walls,
+  exports: exportTexts,
   wizard,
 };

@@ -132,7 +132,7 @@ export default {
   },
   routeOneWay: {
     title: 'Meta leader {{leader}} receives nothing from {{followers}}',
-    evidence: 'Peers that still follow {{leader}}, but that it has not heard from for more than 10 s: {{followers}}.',
+    evidence: 'Peers that still follow {{leader}}, but that it has not seen for more than 10 s: {{followers}}.',
     risk: 'Traffic seems to flow one way only. Such a peer does not count toward the quorum, and its clients’ messages may be lost.',
     steps:
       'Search the logs of both ends for slow consumers and stale connections.\nCheck the network from {{followers}} to {{leader}}: firewall rules, packet loss, MTU.\nIf the network is fine, check whether the follower’s disk is stalled.',

@@ -119,7 +119,7 @@ export default {
     metaInOnePlace: {
       title: 'The meta group does not tolerate losing one cluster or zone',
       evidence: 'Without the cluster or zone of these servers, the other peers of the meta group have no quorum.',
-      risk: 'While that place is down or cut off, no stream or consumer can be created, changed or moved anywhere. Streams that keep their own quorum go on working.',
+      risk: 'While that place is down or cut off, no stream or consumer can be created, changed or moved anywhere. Streams that keep their own quorum continue to work.',
       steps:
         'Open Failure impact to see what each cluster and zone takes with it.\nSpread the JetStream servers over at least three places, with fewer than half of them in each. With only two places, give each its own JetStream domain, and join them as leaf nodes.',
     },

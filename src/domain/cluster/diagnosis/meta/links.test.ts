@@ -98,7 +98,7 @@ const cases: readonly RuleCase[] = [
   {
     code: 'routeOneWay',
     severity: 'P1',
-    says: 'Meta leader n1 receives nothing from n3 | Peers that still follow n1, but that it has not heard from for more than 10 s: n3.',
+    says: 'Meta leader n1 receives nothing from n3 | Peers that still follow n1, but that it has not seen for more than 10 s: n3.',
     good: three,
     bad: three.withMetaRow('n3', { active: 12_000, current: false }),
     unknown: three.withMetaLeader(null),
