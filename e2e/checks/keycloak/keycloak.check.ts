@@ -57,7 +57,7 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
     expect(service.output()).toContain('"email_verified" is false');
     await admin('PUT', user, { ...ann, emailVerified: true });
     await click(laptop, 'Continue with single sign-on');
-    await expect(alert(laptop)).toContainText('no role in this cluster');
+    await expect(alert(laptop)).toContainText('You have no role');
     expect(service.output()).toContain('sent no claim "groups" for ann@example.com');
   });
 
