@@ -165,7 +165,10 @@ function signedWith(idToken: string, changes: object, key: KeyObject) {
 const cookiesIn = (set: readonly string[]) => set.map((one) => one.split(';')[0]).join('; ');
 
 async function askWho(provider: Provider, request: IncomingMessage, response: ServerResponse) {
-  const accountId = new URL(request.url!, provider.issuer).searchParams.get('who');
+  // Someone who is signed in consents without being asked.
+  const { prompt, session } = await provider.interactionDetails(request, response);
+  const known = prompt.name === 'consent' ? session?.accountId : undefined;
+  const accountId = known ?? new URL(request.url!, provider.issuer).searchParams.get('who');
   if (accountId === null) return void response.setHeader('Content-Type', 'text/html').end(form);
   const grant = new provider.Grant({ accountId, clientId: 'conclave' });
   grant.addOIDCScope('openid email profile groups offline_access');
