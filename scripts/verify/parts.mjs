@@ -136,8 +136,8 @@ export const parts = {
   },
   demo: {
     what: 'Each demo stays healthy and level (CONCLAVE_DEMO_MINUTES); the tour, each fault of the panel, and older data',
-    ...checks('checks/demo/', '--workers=4'),
-    load: 'busy',
+    ...checks('checks/demo/', '--workers=2'),
+    load: 'suite',
   },
   repairs: {
     what: 'Each repair guide, from broken to healthy, with the messages counted',
