@@ -11,8 +11,7 @@ test.afterEach(stopServices);
 const minutes = { timeout: 180_000 };
 const alert = (page: Page) => page.getByTestId('service-screen').getByRole('alert');
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
-const expectRole = (page: Page, role: string) =>
-  expect(page.getByText(role, { exact: true }).first()).toBeVisible(minutes);
+const expectRole = (page: Page, role: string) => expect(page.getByText(`· ${role}`)).toBeVisible(minutes);
 
 async function timed(what: string, wait: Promise<unknown>) {
   const start = Date.now();
@@ -74,7 +73,7 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
     await admin('POST', `${user}/logout`);
     await click(laptop, 'Sign out');
     await signIn(laptop);
-    await expectRole(laptop, 'Administrator');
+    await expectRole(laptop, 'administrator');
     await look(laptop, 'keycloak-signed-in');
     expect(await admin('GET', `${client}/offline-sessions`)).toEqual([]);
   });
@@ -83,10 +82,10 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
   await test.step('two browsers follow a changed group', async () => {
     await phone.goto(team.url);
     await signIn(phone);
-    await expectRole(phone, 'Administrator');
+    await expectRole(phone, 'administrator');
     await admin('PUT', `${user}/groups/${dev.id}`);
     await admin('DELETE', `${user}/groups/${sre.id}`);
-    await timed('A changed group', Promise.all([laptop, phone].map((page) => expectRole(page, 'Viewer'))));
+    await timed('A changed group', Promise.all([laptop, phone].map((page) => expectRole(page, 'viewer'))));
   });
 
   await test.step('a sign-out in Conclave revokes the token of that browser alone', async () => {
@@ -100,12 +99,12 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
     await expect.poll(service.output, minutes).toMatch(/does not confirm sign-ins.*--oidc-client-secret-file/);
     await saveSecret();
     await admin('PUT', `${user}/groups/${sre.id}`);
-    await timed('The new secret', expectRole(laptop, 'Administrator'));
+    await timed('The new secret', expectRole(laptop, 'administrator'));
   });
 
   await test.step('a logout at Keycloak closes the console in that browser alone', async () => {
     await signIn(phone);
-    await expectRole(phone, 'Administrator');
+    await expectRole(phone, 'administrator');
     const logout = await laptop.context().newPage();
     await logout.goto(`${issuer}/protocol/openid-connect/logout`);
     await click(logout, 'Logout');
@@ -113,6 +112,6 @@ test('Keycloak', async ({ page: laptop, browser, team }) => {
     await timed('A logout', expect(alert(laptop)).toContainText('has ended your sign-in', minutes));
     await look(laptop, 'keycloak-logged-out');
     await admin('DELETE', `${user}/groups/${sre.id}`);
-    await expectRole(phone, 'Viewer');
+    await expectRole(phone, 'viewer');
   });
 });
