@@ -35,6 +35,8 @@ export function judgeFlow(one: FlowCase, { codes, links }: Heard, line: string) 
   const isInterrupted = hasOutage || line === '2.11';
   const has = (some: readonly FindingCode[]) => some.some((code) => codes.has(code));
   const isLeftBehind = links.every(({ truth }) => truth.hasMovedOn);
+  // Before 2.15 a source reports no position, and the stream's own publishers keep its sequence moving.
+  const hidesStall = line === '2.11' && one.kind === 'source' && one.extra === 'publishers';
   const allowed = [
     ...(hasOutage || isLossy || isStalled ? ofOutage : []),
     ...(isLossy || isStalled ? ofLoss : []),
@@ -46,7 +48,9 @@ export function judgeFlow(one: FlowCase, { codes, links }: Heard, line: string) 
   const errors = [
     // A link that stays stalled never passes what it has lost, and its finding says that the upstream is removing it.
     ...(isLossy && !has(ofLoss) && !(one.account === 'BARE' && has(ofStall)) ? ['the loss raised no finding'] : []),
-    ...(isStalled && !has(ofStall) && !(isLeftBehind && has(ofLoss)) ? ['the stall raised no finding'] : []),
+    ...(isStalled && !has(ofStall) && !((isLeftBehind || hidesStall) && has(ofLoss))
+      ? ['the stall raised no finding']
+      : []),
     ...(isDoubled && !has(['upstreamDoubled']) ? ['the duplicates raised no finding'] : []),
     ...(isRepeated && showsRepeats && !has(['upstreamRepeated']) ? ['the repeats raised no finding'] : []),
     ...[...codes].filter((code) => !allowed.includes(code)).map((code) => `false finding ${code}`),
