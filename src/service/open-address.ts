@@ -33,7 +33,9 @@ export async function openAddress(flags: ServiceFlags, env: NodeJS.ProcessEnv): 
   const person = { name, role: role.value };
   const grant: Grant =
     account === undefined ? { by: 'address', ...person } : { by: 'tenantAddress', ...person, account };
-  const home = await asOwnerOf(await homeOf(folder.value));
+  const owned = await asOwnerOf(await homeOf(folder.value));
+  if (!owned.ok) return owned;
+  const home = owned.value;
   const save = (file: string, note: string) =>
     putFile(file, note).catch(async (error: unknown) => {
       if (!(await handOver(home, file, note))) throw error;
@@ -65,13 +67,21 @@ async function notFound(folder: string): Promise<StartFailure> {
  * Root continues as the owner of the folder, because the service could not read a file of root's. Returns the path to
  * use from then on: that user may not be able to pass the folders above.
  */
-async function asOwnerOf(folder: string): Promise<string> {
+async function asOwnerOf(folder: string): Promise<Result<string, StartFailure>> {
   const { uid, gid } = await stat(folder);
-  if (process.getuid?.() !== 0 || uid === 0) return folder;
+  if (process.getuid?.() !== 0 || uid === 0) return ok(folder);
   process.chdir(folder);
-  process.setgid?.(gid);
-  process.setuid?.(uid);
-  return '.';
+  try {
+    process.setgid?.(gid);
+    process.setuid?.(uid);
+    return ok('.');
+  } catch {
+    // A Node 20 that is built against a newer libuv refuses to, and so does a container without that capability.
+    return err({
+      problem: 'Root cannot continue as the owner of the state folder here.',
+      next: `Run the command as that user: sudo -u '#${String(uid)}' conclave open …`,
+    });
+  }
 }
 
 export function stateLocation({ state }: ServiceFlags, env: NodeJS.ProcessEnv): StateLocation {

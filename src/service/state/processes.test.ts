@@ -1,4 +1,4 @@
-import { spawn } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -11,6 +11,8 @@ import { temporaryFolder } from '../../testing/state-folder';
 import { openStateFolder, runningAt } from './state-folder';
 
 const outDir = mkdtempSync(join(tmpdir(), 'state-holder-'));
+/** A Node 20 that is built against a newer libuv cannot give up root by itself, so it is started without. */
+const staysRoot = process.getuid?.() === 0 && spawnSync(process.execPath, ['-e', 'process.setuid(0)']).status !== 0;
 
 beforeAll(async () => {
   const ssr = fileURLToPath(new URL('../../testing/state-holder.ts', import.meta.url));
@@ -21,6 +23,7 @@ beforeAll(async () => {
     ssr: { noExternal: true },
     build: { ssr, outDir, rolldownOptions: { output: { entryFileNames: 'holder.mjs' } } },
   });
+  chmodSync(outDir, 0o755);
 });
 afterAll(() => rmSync(outDir, { recursive: true }));
 
@@ -28,6 +31,7 @@ afterAll(() => rmSync(outDir, { recursive: true }));
 async function holder(path: string, task = '') {
   const child = spawn(process.execPath, [join(outDir, 'holder.mjs'), path, task], {
     stdio: ['pipe', 'pipe', 'inherit'],
+    ...(task === 'unprivileged' && staysRoot && { uid: 65_534 }),
   });
   const exited = once(child, 'exit');
   const kill = async () => {
