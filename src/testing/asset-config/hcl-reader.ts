@@ -14,6 +14,10 @@ export function readHcl(text: string): HclBlock {
   return block;
 }
 
+/** An export without the commented `moved` block that follows a resource whose label has changed. */
+export const withoutMovedBlock = (text: string) =>
+  text.replace(/\n\n#.*\n#.*\nmoved \{\n {2}from = [\w.-]+\n {2}to {3}= [\w.-]+\n\}$/, '');
+
 const identifier = /[A-Za-z_][A-Za-z0-9_-]*/y;
 const number = /-?\d+/y;
 const blanks = /[ \n]*/y;

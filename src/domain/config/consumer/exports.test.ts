@@ -2,6 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
 import { anyConfig, anyText } from '../../../testing/asset-config/any-config';
 import { consumerSamples } from '../../../testing/asset-config/consumer-samples';
+import { withoutMovedBlock } from '../../../testing/asset-config/hcl-reader';
 import { hostileNames } from '../../../testing/asset-config/hostile-texts';
 import { fc, test } from '../../../testing/property';
 import { parseJsonText } from '../schema/json-text';
@@ -168,7 +169,7 @@ describe('a Terraform resource', () => {
   });
 
   test.prop([any])('has one line per attribute and item, whatever they contain', (config) => {
-    const { text } = terraformConsumer('S', config);
+    const text = withoutMovedBlock(terraformConsumer('S', config).text);
     for (const line of text.split('\n').slice(1, -1))
       expect(line).toMatch(/^ {2}[a-z_]+ += .+$|^ {4}".*" = ".*"$|^ {2}\}$/s);
   });

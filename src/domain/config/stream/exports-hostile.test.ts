@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { anyConfig } from '../../../testing/asset-config/any-config';
-import { readHcl } from '../../../testing/asset-config/hcl-reader';
+import { readHcl, withoutMovedBlock } from '../../../testing/asset-config/hcl-reader';
 import { readYaml } from '../../../testing/asset-config/yaml-reader';
 import { test } from '../../../testing/property';
 import { isInteger } from '../schema/config';
@@ -44,7 +44,7 @@ describe('for any stream configuration', () => {
     'the Terraform resource has the same values and reports fractional seconds as missing',
     (given) => {
       const { text, missing } = terraformStream(given);
-      const { head, attributes, blocks } = readHcl(text.replace(/\n\n#.*\n#.*\nmoved \{\n.*\n.*\n\}$/, ''));
+      const { head, attributes, blocks } = readHcl(withoutMovedBlock(text));
       expect(head).toEqual(['resource', 'jetstream_stream', resourceLabel(given.name)]);
       expect(new Set(attributes.map(([name]) => name)).size).toBe(attributes.length);
       const reported = new Map(attributes);
