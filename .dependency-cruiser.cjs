@@ -67,6 +67,7 @@ const domainFolders = [
   ...within('actions', 'rules maintenance expected'),
   ...within('account', 'bodies backup queries'),
   ...within('streaming', 'system move'),
+  'failures',
   'runs',
 ].map((folder) => `${root}/domain/${folder}/`);
 

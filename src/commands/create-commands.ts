@@ -6,14 +6,15 @@ import { removesUnconfirmed } from '../domain/base/removal';
 import { shortestPeriods } from '../domain/replies/observation';
 import type { OpError } from '../domain/session/access/errors';
 import { err, ok } from '../lib/result';
-import { runAccountQuery } from './account/run-query';
 import { AccountConnections } from './account-connections';
-import { runOperation, type OperationCall } from './audit/run-operation';
+import { runAccountQuery } from './account/run-query';
 import { AuditCatchUp } from './audit-catch-up';
 import { asConfirmed, withAuditOutage } from './audit-emergency';
+import { runOperation, type OperationCall } from './audit/run-operation';
 import { actingFor, runAudited } from './audited';
-import type { CommandDeps } from './deps';
+import type { CommandDeps, FailureHost } from './deps';
 import { EvacuationDriver } from './evacuation-driver';
+import { FailureDesk } from './failures/failure-desk';
 import { PeerChanges } from './peer-change/peer-changes';
 import { runRescue } from './rescue';
 import { planNow, planUnattended, runCommand, send } from './run';
@@ -78,6 +79,8 @@ export function createCommands(given: CommandDeps) {
     accounts: senders,
     evacuation,
     mover,
+    /** Call once for a session. */
+    openFailureDesk: (host: FailureHost) => new FailureDesk({ deps: whole, actions, pipelineFor }, host),
     checkStep: (plan: Plan) => withStepChecks(whole, plan),
     finishStep: (
       plan: Plan,

@@ -1,3 +1,4 @@
+import type { Client } from '../domain/cluster/model/client-list';
 import type { StreamingSource } from '../collect/streaming/streaming-source';
 import type { ContentBudget } from '../domain/account/queries/content-budget';
 import type { AuditLog } from '../domain/actions/audit/log';
@@ -8,8 +9,9 @@ import type { Loss } from '../domain/cluster/losses/loss';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import type { Comparisons } from '../domain/cluster/verification/comparison';
+import type { FailureLedger } from '../domain/failures/ledger';
 import type { UserPermissions } from '../domain/replies/servers';
-import type { RunDriver, RunHead } from '../domain/runs/run';
+import type { Run, RunDriver, RunHead } from '../domain/runs/run';
 import type { AccountSignIn } from '../domain/session/access/identity';
 import type { AccessLevel } from '../domain/session/access/levels';
 import type { Result } from '../lib/result';
@@ -83,6 +85,24 @@ export interface CommandDeps {
    * browser where supported.
    */
   readonly exclusively: <T>(run: () => Promise<T>) => Promise<T | null>;
+}
+
+/** What the work on failed messages needs from the session besides. */
+export interface FailureHost {
+  readonly ledger: FailureLedger;
+  /** Whether the ledger has what earlier runs of the service have saved. */
+  readonly isRestored: () => boolean;
+  /** The mirrors and sources of a stream, among the streams of this model. */
+  readonly copiesOf: (stream: StreamKey, model: ClusterModel) => readonly StreamKey[];
+  /** The clients of an account that subscribe to a subject. `null`: the servers do not say. */
+  readonly subscribersOf: (account: AccountId, subject: string) => Promise<readonly Client[] | null>;
+  readonly runs: () => ReadonlyMap<string, Run>;
+  /** `false`: too many runs are active. */
+  readonly hasRoomFor: (head: RunHead) => boolean;
+  /** Lists a run, in place of one with the same id. */
+  readonly listRun: (head: RunHead, driver: RunDriver, id: string) => void;
+  readonly onChange: () => void;
+  readonly onError: (error: unknown) => void;
 }
 
 /** {@link CommandDeps} plus the connections that actions are sent over. */

@@ -12,6 +12,7 @@ import { clusterContract } from './features/cluster';
 import { configurationsContract } from './features/configurations';
 import { diagnosisContract } from './features/diagnosis';
 import { expectedContract } from './features/expected';
+import { failuresContract } from './features/failures';
 import { historyContract } from './features/history';
 import { jobsContract } from './features/jobs';
 import { messagesContract } from './features/messages';
@@ -35,6 +36,7 @@ export const contract = {
   ...configurationsContract,
   ...diagnosisContract,
   ...expectedContract,
+  ...failuresContract,
   ...historyContract,
   ...jobsContract,
   ...messagesContract,

@@ -2,9 +2,10 @@ import type { ClusterRow } from '../contract/features/cluster';
 import type { EvacuationRun } from '../domain/actions/evacuation/evacuation';
 import { FindingLog } from '../domain/cluster/diagnosis/finding-log';
 import type { HistoryQuery } from '../domain/cluster/model/history-query';
+import { FailureLedger } from '../domain/failures/ledger';
+import { ListeningRecord } from '../domain/failures/listening';
 import { Activity } from '../engine/modules/activity/activity';
 import { EventReader } from '../engine/modules/activity/event-reader';
-import { FailedMessages } from '../engine/modules/activity/failed-messages';
 import { IncidentRecords } from '../engine/modules/incident-records/module';
 import { LagModule } from '../engine/modules/lag/module';
 import { LeadershipsModule } from '../engine/modules/leaderships/module';
@@ -27,7 +28,9 @@ export function historyRun(folder: string, start: number, cluster = 'prod') {
   const history = {
     since: at(start),
     activity: new Activity(),
-    failedMessages: new FailedMessages(),
+    failures: new FailureLedger(),
+    listening: new ListeningRecord(),
+    advisoryCursors: new Map(),
     leaderships: new LeadershipsModule(),
     incidents: new IncidentRecords(),
     findings: new FindingLog(),

@@ -28,6 +28,13 @@ const accountChannels: readonly AccountChannel[] = ['requests', 'streams', 'cons
 /** What one channel may bring in a window (ms), from all accounts together. */
 export const floodLimit = { window: 10_000 satisfies DurationMs, events: 3000, bytes: 8 * 1024 * 1024 } as const;
 
+/** An outage fails very many messages at once, and each of them matters. So these may come in a burst, but not for long. */
+export const failureFloodLimit = {
+  window: 600_000 satisfies DurationMs,
+  events: 300_000,
+  bytes: 160 * 1024 * 1024,
+} as const;
+
 /** Stands in for the account of a refused login, which has none. */
 const noAccount = accountId('');
 
@@ -144,15 +151,16 @@ export class ClientEventListener {
 
   /** Returns the account to pause if the channel is over its limit. */
   #measure(channel: EventChannel, account: AccountId, { receivedAt, payload }: Reply): AccountId | null {
+    const limit = channel === 'messages' ? failureFloodLimit : floodLimit;
     const known = this.#meters.get(channel);
-    const isCurrent = known !== undefined && Math.abs(receivedAt - known.since) < floodLimit.window;
+    const isCurrent = known !== undefined && Math.abs(receivedAt - known.since) < limit.window;
     const meter: Meter = isCurrent ? known : { since: receivedAt, events: 0, bytes: 0, shares: new Map() };
     this.#meters.set(channel, meter);
     meter.events += 1;
     meter.bytes += payload.length;
-    const share = 1 / floodLimit.events + payload.length / floodLimit.bytes;
+    const share = 1 / limit.events + payload.length / limit.bytes;
     meter.shares.set(account, (meter.shares.get(account) ?? 0) + share);
-    if (meter.events <= floodLimit.events && meter.bytes <= floodLimit.bytes) return null;
+    if (meter.events <= limit.events && meter.bytes <= limit.bytes) return null;
     this.#meters.delete(channel);
     return [...meter.shares].reduce((a, b) => (b[1] > a[1] ? b : a))[0];
   }

@@ -6,6 +6,7 @@ import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';
 import type { TransportError } from '../../transport/transport';
 import type { Family, ReplyProblem } from '../../wire/decoded';
+import { streamReply } from '../../wire/ops/change';
 import type { PipelineDeps } from '../deps';
 
 /** Leaders respond in 2 to 9 ms, so one that misses this deadline is not responding rather than slow (ms). */
@@ -45,6 +46,25 @@ export async function requestApi<T>(
   if (!answer.ok) return err(failureOf(answer.error));
   const reply = family.read(answer.value.payload);
   return reply.ok ? ok(reply.value) : err(refusalOf(reply.error));
+}
+
+/** Sends a change once. For the many small ones of a run, which has one audit entry. */
+export async function changeApi(
+  deps: PipelineDeps,
+  { account, domain }: ApiAddress,
+  tokens: readonly string[],
+  body: string,
+  deadlineMs = deadline,
+): Queried<null> {
+  const prefix = deps.apiPrefix(account, domain);
+  if (prefix === null) return err({ kind: 'noAccess' });
+  const request = { subject: [...prefix, ...tokens], body };
+  if (!request.subject.every(isToken)) return err({ kind: 'unsendable' });
+  const over = deps.senders.over(account, request);
+  const answer = await deps.senders.change(over === null ? request : { ...request, over }, deadlineMs);
+  if (!answer.ok) return err(failureOf(answer.error));
+  const reply = streamReply.read(answer.value.payload);
+  return reply.ok ? ok(null) : err(refusalOf(reply.error));
 }
 
 export function requestStreamInfo<T>(

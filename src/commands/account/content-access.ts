@@ -2,6 +2,7 @@ import type { ContentLease } from '../../domain/account/queries/content-budget';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
+import { conclaveClientName } from '../../domain/cluster/model/client-list';
 import { err, ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import type { PipelineDeps } from '../deps';
@@ -28,7 +29,15 @@ export function memoryFor(bytes: number): number {
   return copies * Math.min(bytes, 2 * batchBytes);
 }
 
-export function leaseFor({ contents }: PipelineDeps, { service }: QueryingPage, source: ContentSource): ContentLease {
+/** Whose budget is used: a page's, or that of work which outlasts its page. */
+export interface ContentAsker {
+  readonly service: Pick<NonNullable<QueryingPage['service']>, 'person' | 'tenant'> | null;
+}
+
+/** For work that Conclave does by itself. It uses the budget of the people who run the cluster. */
+export const unasked: ContentAsker = { service: { person: conclaveClientName } };
+
+export function leaseFor({ contents }: PipelineDeps, { service }: ContentAsker, source: ContentSource): ContentLease {
   if (contents === undefined || service === null) return unlimited;
   return contents.budget.lease({
     account: accountOf(source),
@@ -58,11 +67,23 @@ export function writesContents<Args extends ContentSource, Value>(
   return budgeted(handler, bytesOf, 0);
 }
 
-function budgeted<Args extends ContentSource, Value>(
-  handler: QueryHandler<Args, Value>,
+/** The same as {@link readsContents}, for one batch of a longer piece of work. */
+export async function readBatch<Value>(
+  deps: PipelineDeps,
+  asker: ContentAsker,
+  stream: StreamKey,
+  read: (deps: PipelineDeps) => Queried<Value>,
+): Queried<Value> {
+  await leaseFor(deps, asker, { stream }).turn();
+  const bytesOf = (_: unknown, maxPayload: number) => Math.max(batchBytes, maxPayload);
+  return budgeted(read, bytesOf, turn.within)(deps, { stream }, new AbortController().signal, asker);
+}
+
+function budgeted<Args extends ContentSource, Value, Asker extends ContentAsker>(
+  handler: (deps: PipelineDeps, args: Args, signal: AbortSignal, page: Asker) => Queried<Value>,
   bytesOf: (args: Args, maxPayload: number) => number,
   patience: DurationMs,
-): QueryHandler<Args, Value> {
+): typeof handler {
   return async (deps, args, signal, page) => {
     if (deps.contents === undefined) return handler(deps, args, signal, page);
     const bytes = memoryFor(bytesOf(args, deps.senders.reaching(accountOf(args)).link?.maxPayload ?? 0));

@@ -43,9 +43,7 @@ export async function messageSearch(
   };
 
   const take = async (message: ScannedMessage) => {
-    const opened = await decompressBody(message.body, encodingOf(message.headers));
-    const body = opened?.kind === 'opened' ? opened.bytes : message.body;
-    const match = find(lenient.decode(body)) ?? findInHeaders(find, message.headers);
+    const { match, opened, body } = await searchMessage(find, message);
     if (match !== null) found.matches.push({ ...listItemOf(message), match });
     else if (opened !== null && !(opened.kind === 'opened' && opened.whole)) found.unopened += 1;
     else if (!isReadable(textStart(body, 4096) ?? '\0')) found.binary += 1;
@@ -54,6 +52,13 @@ export async function messageSearch(
 
   const step = await readRange(deps, args, { read, take });
   return step.ok ? ok({ ...step.value, ...found }) : step;
+}
+
+/** Searches the body, decompressed if it can be, and then the headers. */
+export async function searchMessage(find: (text: string) => Excerpt | null, message: ScannedMessage) {
+  const opened = await decompressBody(message.body, encodingOf(message.headers));
+  const body = opened?.kind === 'opened' ? opened.bytes : message.body;
+  return { opened, body, match: find(lenient.decode(body)) ?? findInHeaders(find, message.headers) };
 }
 
 /** Each header is searched as the line `Name: value`. */

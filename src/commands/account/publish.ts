@@ -68,7 +68,13 @@ async function subjectsAllowing(deps: PipelineDeps, stream: StreamKey, subject: 
   return reason === null ? ok(subjects) : err({ kind: 'notSent', reason });
 }
 
-async function send(deps: PipelineDeps, transport: Transport, stream: string, publication: Publication): Promise<Sent> {
+/** Publishes to a subject that is known to be one of the stream's. */
+export async function send(
+  deps: PipelineDeps,
+  transport: Transport,
+  stream: string,
+  publication: Publication,
+): Promise<Sent> {
   const subject = subjectOf(publication.subject);
   const headers = publicationHeaders(stream, publication);
   const isFaulty = publication.headers.some(([name, value]) => headerFault(name, value) !== null);

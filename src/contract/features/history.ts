@@ -1,7 +1,6 @@
 import type { ActivityRow } from '../../domain/actions/audit/activity';
 import type { AdvisoryCoverage } from '../../domain/actions/audit/advisory-coverage';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
-import type { FailedMessage } from '../../domain/actions/audit/failed-message';
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
 import type { CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
 import type { FindingRecord } from '../../domain/cluster/diagnosis/finding-record';
@@ -20,8 +19,6 @@ export const historyContract = {
   'watch:activity': topic<ActivityRow>(ofAccount('wall', 'read')),
   /** One row for each account. While watched, the engine checks those from which it has not heard lately. */
   'watch:advisoryCoverage': topic<AdvisoryCoverage>(ofAccount('viewer', 'read')),
-  /** Of the consumers of the stream in the filter. */
-  'watch:failedMessages': topic<FailedMessage>(ofAccount('viewer', 'read')),
   /** Actions requested from this browser or through this service, and their outcomes. */
   'watch:audit': topic<AuditEntry>(ofAccount('viewer', 'read')),
   /** The latest outages, and times in which a server was down. */

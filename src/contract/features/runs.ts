@@ -1,9 +1,9 @@
 import * as v from 'valibot';
 import { maxBulkStreams, type BulkAction } from '../../domain/actions/bulk/bulk';
-import type { SequenceStep } from '../../domain/actions/steps/run-steps';
+import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import type { StopDecision } from '../../domain/actions/maintenance/stop-decision';
 import type { StopGrant } from '../../domain/actions/maintenance/stop-grant';
-import type { EvacuationRefusal, EvacuationRequest, EvacuationRun } from '../../domain/actions/evacuation/evacuation';
+import type { SequenceStep } from '../../domain/actions/steps/run-steps';
 import type { Run, RunStep, RunTask } from '../../domain/runs/run';
 import type { StreamVerification } from '../../domain/runs/verification';
 import type { Need } from '../../domain/session/access/grants';
@@ -17,6 +17,7 @@ import { actionAccess, mayRun, runs } from '../command-rights';
 import { operation, topic, typed } from '../declare';
 import { jobAccess, mayStart } from '../job-rights';
 import { maxConfigLength } from '../limits';
+import { maySendAgain } from './failures';
 
 const ofOperators = ofCluster('operator');
 /** It creates consumers, and shows no message. */
@@ -37,6 +38,7 @@ export const controlNeeds: Readonly<Record<RunTask['kind'], Need>> = {
   maintenance: (rights) => allows(ofOperators, rights),
   streamingMove: (rights) => allows(ofOperators, rights),
   verification: (rights) => allows(verifying, rights),
+  resend: maySendAgain,
   publishMany: (rights) => mayStart(rights, 'publishMany'),
   upload: (rights) => mayStart(rights, 'upload'),
   download: (rights) => mayStart(rights, 'download'),

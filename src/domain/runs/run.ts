@@ -1,9 +1,10 @@
 import type { JobRequest } from '../account/queries/client-queries';
 import type { BulkAction } from '../actions/bulk/bulk';
-import type { SequenceStepState } from '../actions/steps/run-steps';
 import type { Command, Outcome } from '../actions/commands/command';
+import type { SequenceStepState } from '../actions/steps/run-steps';
 import { streamPlace, type AccountId, type ServerName, type StreamKey } from '../base/ids';
 import type { LocalMs } from '../base/time';
+import type { ResendTask } from '../failures/resend';
 import type { MoveChoices } from '../streaming/move/move';
 import type { VerificationTask } from './verification';
 
@@ -33,6 +34,7 @@ export interface RunStatus {
 export type RunTask =
   | BulkAction
   | VerificationTask
+  | ResendTask
   /** `server`: the one that the leaders leave; `null` balances them. */
   | { readonly kind: 'leaders'; readonly server: ServerName | null }
   | { readonly kind: 'spread' }
@@ -124,6 +126,6 @@ export function nameOfTask(task: RunTask): string {
 
 /** Whether only one of the two can be under way. */
 export function isSameTask(a: RunTask, b: RunTask): boolean {
-  if (a.kind !== b.kind || isBulk(a) || a.kind === 'verification' || 'stream' in a) return false;
+  if (a.kind !== b.kind || isBulk(a) || 'streams' in a || 'stream' in a) return false;
   return a.kind === 'evacuation' || nameOfTask(a) === nameOfTask(b);
 }

@@ -1,4 +1,3 @@
-import { ComparisonsModule } from './comparisons/module';
 import type { ModuleClass } from '../session/module';
 import { ActionsModule } from './actions/module';
 import { ActivityModule } from './activity/module';
@@ -6,10 +5,12 @@ import { AssessmentModule } from './assessment/module';
 import { AuditModule } from './audit/module';
 import { BalancesModule } from './balances/module';
 import { ClusterModule } from './cluster/module';
+import { ComparisonsModule } from './comparisons/module';
 import { DiagnosisModule } from './diagnosis/module';
 import { EchoModule } from './echo/module';
 import { EvacuationModule } from './evacuation/module';
 import { ExpectedModule } from './expected/module';
+import { FailuresModule } from './failures/module';
 import { FindingRecordsModule } from './finding-records/module';
 import { HistoryModule } from './history/module';
 import { IncidentRecordsModule } from './incident-records/module';
@@ -19,8 +20,8 @@ import { MaintenanceModule } from './maintenance/module';
 import { RaftLogModule } from './raft-log/module';
 import { RunsModule } from './runs/module';
 import { StepsModule } from './steps/module';
-import { StreamingModule } from './streaming/module';
 import { StreamingMoveModule } from './streaming-move/module';
+import { StreamingModule } from './streaming/module';
 import { TopologyModule } from './topology/module';
 import { TrendsModule } from './trends/module';
 import { UsageModule } from './usage/module';
@@ -48,6 +49,7 @@ export const engineModules: readonly ModuleClass[] = [
   ActionsModule,
   RunsModule,
   StepsModule,
+  FailuresModule,
   MaintenanceModule,
   AssessmentModule,
   StreamingMoveModule,

@@ -1,43 +1,22 @@
-/** One file of the audit log: a JSON line for each state of an entry, of which the last one counts. */
 import { createReadStream } from 'node:fs';
-import { open, type FileHandle } from 'node:fs/promises';
-import { dirname } from 'node:path';
-import { createInterface } from 'node:readline';
 import { buffer } from 'node:stream/consumers';
 import * as v from 'valibot';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { isRecord } from '../../lib/is-record';
 import { printable } from '../../lib/plain-json';
-import { createFolder, fileMode, syncFolder } from './files';
+import { appendLines, linesOf, newline } from './line-file';
 import { putFile } from './put-file';
 
-const newline = 0x0a;
+/** One file of the audit log: a JSON line for each state of an entry, of which the last one counts. */
 
 /** Resolves once the entry is on disk. */
-export async function appendEntry(path: string, entry: AuditEntry): Promise<void> {
-  await createFolder(dirname(path));
-  const file = await open(path, 'a+', fileMode);
-  try {
-    const { size } = await file.stat();
-    if (size === 0) await syncFolder(dirname(path));
-    // A crash may have left half a line.
-    const start = size === 0 || (await byteAt(file, size - 1)) === newline ? '' : '\n';
-    try {
-      await file.appendFile(`${start}${printable(JSON.stringify(entry, tagBigInt))}\n`);
-      await file.datasync();
-    } catch (error) {
-      // A full disk takes part of a line, at which tools like jq would stop.
-      await file.truncate(size).catch(() => undefined);
-      throw error;
-    }
-  } finally {
-    await file.close();
-  }
+export function appendEntry(path: string, entry: AuditEntry): Promise<void> {
+  return appendLines(path, `${printable(JSON.stringify(entry, tagBigInt))}\n`);
 }
 
 /** Yields `null` for a damaged line. */
 export async function* readEntries(path: string): AsyncGenerator<AuditEntry | null> {
-  for await (const line of createInterface({ input: createReadStream(path), crlfDelay: Infinity })) {
+  for await (const line of linesOf(path)) {
     if (line !== '') yield parseEntry(line);
   }
 }
@@ -47,10 +26,6 @@ export async function removeLinesBefore(path: string, offset: number): Promise<v
   const rest = await buffer(createReadStream(path, { start: offset - 1 }));
   // Never held for later, when it would undo the lines that were added since.
   await putFile(path, rest.subarray(rest.indexOf(newline) + 1));
-}
-
-async function byteAt(file: FileHandle, position: number): Promise<number | undefined> {
-  return (await file.read(new Uint8Array(1), 0, 1, position)).buffer[0];
 }
 
 function parseEntry(line: string): AuditEntry | null {

@@ -1,6 +1,8 @@
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
+import type { FailureLedger } from '../../domain/failures/ledger';
 import { Serial } from '../../lib/serial';
+import { FailureJournal } from './failure-journal';
 import { errorCode, unlessMissing } from './files';
 import { decodePart, encodePart, type HistoryContent, type HistoryPart } from './history-format';
 import { replaceFile } from './replace-file';
@@ -46,6 +48,17 @@ export class HistoryFiles {
     this.#unwritten.delete(path);
     this.#unwritten.set(path, encodePart(part, head, items));
     void this.#serial.run(() => this.#writeAll());
+  }
+
+  /** The journal of a cluster's failed messages. Its reads and saves take turns with those of the parts. */
+  journalOf(cluster: string, ledger: FailureLedger) {
+    const journal = new FailureJournal(join(this.#folder, `${safeName(cluster)}.failures.jsonl`), ledger, this.#warn);
+    return {
+      changed: journal.changed,
+      dropped: journal.dropped,
+      read: () => this.#serial.run(() => journal.read()),
+      save: () => this.#serial.run(() => journal.save()),
+    };
   }
 
   /** Removes the files of the clusters that were saved longest ago, but never those of `cluster`. */

@@ -1,14 +1,16 @@
 import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
-import type { DurationMs, LocalMs } from '../../domain/base/time';
+import type { StreamKey } from '../../domain/base/ids';
+import type { DurationMs, LocalMs, ServerMs } from '../../domain/base/time';
 import type { IncidentLog } from '../../domain/cluster/incidents/log';
 import { saveLag } from '../../domain/cluster/lag/saved';
-import { isBulk } from '../../domain/runs/run';
+import { isBulk, type Run } from '../../domain/runs/run';
 import type { SessionHistory } from '../../engine/modules/history/module';
 import type { HistoryKeeper } from '../../engine/storage/history-store';
 import { archivePart, savedArchive } from './archive-part';
+import { listeningPart } from './failure-lines';
 import type { HistoryFiles } from './history-files';
 import type { HistoryPart } from './history-format';
-import { activityPart, alivePart, evacuationPart, failedMessagesPart, lagPart, leadersPart } from './history-parts';
+import { activityPart, alivePart, evacuationPart, lagPart, leadersPart } from './history-parts';
 import { readHistory, restoreHistory, type EarlierHistory } from './history-restore';
 import { findingsPart, incidentsPart, savedIncidents } from './incidents-part';
 import { runsPart, savedRuns } from './runs-part';
@@ -22,6 +24,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
   readonly #files: HistoryFiles;
   readonly #cluster: string;
   readonly #session: SessionHistory;
+  readonly #journal: ReturnType<HistoryFiles['journalOf']>;
   /** By part: when it was last saved, and the objects that it was saved from. */
   readonly #saves = new Map<string, { readonly at: LocalMs; readonly sources: readonly unknown[] }>();
   /** Read, but not restored yet. */
@@ -36,7 +39,8 @@ export class FileHistoryKeeper implements HistoryKeeper {
     this.#cluster = cluster;
     this.#session = session;
     files.makeRoomFor(cluster);
-    void readHistory(files, cluster).then((earlier) => (this.#earlier = earlier));
+    this.#journal = files.journalOf(cluster, session.failures);
+    void readHistory(files, cluster, this.#journal.read()).then((earlier) => (this.#earlier = earlier));
   }
 
   tick(now: LocalMs): void {
@@ -50,12 +54,13 @@ export class FileHistoryKeeper implements HistoryKeeper {
   #save(now: LocalMs, intervals: Readonly<Record<keyof typeof saveIntervals, DurationMs>>): void {
     const history = this.#session;
     if (this.#earlier !== null) {
+      history.failures.journal = { ...this.#journal, save: () => this.#saveBeforeSending() };
       restoreHistory(history, this.#earlier, now);
       this.#earlier = null;
       this.#isRestored = true;
     }
     if (!this.#isRestored) return;
-    const { activity, failedMessages, leaderships } = history;
+    const { activity, failures, listening, advisoryCursors, leaderships } = history;
     const evacuation = history.evacuation.run;
     const { log } = history.incidents;
     const isDue = (part: { readonly name: string }, interval: DurationMs, ...sources: readonly unknown[]) => {
@@ -69,7 +74,7 @@ export class FileHistoryKeeper implements HistoryKeeper {
 
     // At once after each step of a bulk action, or a crash would offer streams again that are done.
     const { rows: runs } = history.runs;
-    const states = [...runs.values()].map(({ task, state, progress }) => [state, isBulk(task) && progress.done]).join();
+    const states = statesOf(runs);
     if (isDue(runsPart, states === this.#runStates ? intervals.events : 0, runs))
       this.#write(runsPart, null, savedRuns(history.runs));
     this.#runStates = states;
@@ -86,8 +91,17 @@ export class FileHistoryKeeper implements HistoryKeeper {
     if (isDue(archivePart, intervals.trends, archive.version)) this.#write(archivePart, null, savedArchive(archive));
     const { spells } = history.findings;
     if (isDue(findingsPart, intervals.alive, spells)) this.#write(findingsPart, null, spells.toReversed());
-    if (isDue(failedMessagesPart, intervals.events, failedMessages.all))
-      this.#write(failedMessagesPart, null, failedMessages.all.toReversed());
+    // The disk reports its own faults, and the next save tries again.
+    if (isDue({ name: 'failures' }, intervals.events, now)) this.#journal.save().catch(() => undefined);
+    const cursors = [...advisoryCursors].map(
+      ([key, { created, next }]): [StreamKey, { created: ServerMs | null; next: string }] => [
+        key,
+        { created, next: String(next) },
+      ],
+    );
+    const unlisted = { overflow: [...failures.overflow], cursors };
+    if (isDue(listeningPart, intervals.events, listening.gaps, JSON.stringify(unlisted)))
+      this.#write(listeningPart, unlisted, listening.gaps);
     if (isDue(leadersPart, intervals.events, leaderships.rows)) {
       const { names, evidence } = leaderships.records;
       this.#write(
@@ -106,6 +120,15 @@ export class FileHistoryKeeper implements HistoryKeeper {
       const { entries, ...head } = lag;
       this.#write(lagPart, head, entries);
     }
+  }
+
+  /** A run is saved with its messages, or a crash would leave them without a way to resume. */
+  #saveBeforeSending(): Promise<void> {
+    const { runs } = this.#session;
+    const states = statesOf(runs.rows);
+    if (states !== this.#runStates) this.#write(runsPart, null, savedRuns(runs));
+    this.#runStates = states;
+    return this.#journal.save();
   }
 
   #saveEvacuation(run: EvacuationRun | null): void {
@@ -135,4 +158,8 @@ export class FileHistoryKeeper implements HistoryKeeper {
   #write<Head, Item>(part: HistoryPart<Head, Item>, head: NoInfer<Head>, items?: Iterable<NoInfer<Item>>): void {
     this.#files.write(this.#cluster, part, head, items);
   }
+}
+
+function statesOf(runs: ReadonlyMap<string, Run>): string {
+  return [...runs.values()].map(({ id, task, state, progress }) => [id, state, isBulk(task) && progress.done]).join();
 }

@@ -1,12 +1,11 @@
 import * as v from 'valibot';
 import type { ActivityRow, ClusterEventKind } from '../../domain/actions/audit/activity';
-import type { FailedMessage } from '../../domain/actions/audit/failed-message';
 import type { ActionName } from '../../domain/actions/commands/action-name';
 import type { NotVerifiedReason } from '../../domain/actions/commands/command';
 import type { RefusalReason } from '../../domain/actions/commands/refusal';
 import type { EvacuationRun } from '../../domain/actions/evacuation/evacuation';
 import { accountId, peerId, type StreamKey } from '../../domain/base/ids';
-import { serverMs, type LocalMs } from '../../domain/base/time';
+import type { LocalMs } from '../../domain/base/time';
 import type { EventChannel } from '../../domain/replies/client-event';
 import type { ConnectionState } from '../../domain/replies/observation';
 import { mebibyte, saved, type HistoryPart } from './history-format';
@@ -62,21 +61,6 @@ export const activityPart: HistoryPart<null, ActivityRow> = {
     kind('flood', { ...row, channel: code<EventChannel>() }),
     v.object({ ...row, kind: code<ClusterEventKind>() }),
   ]),
-};
-
-export const failedMessagesPart: HistoryPart<null, FailedMessage> = {
-  name: 'failed',
-  maxBytes: mebibyte,
-  head: v.null(),
-  item: v.object({
-    consumer,
-    sequence: digits,
-    event: v.picklist(['maxDeliveries', 'messageTerminated']),
-    deliveries: v.nullable(count),
-    why: text,
-    at: time,
-    time: v.nullable(v.pipe(v.number(), v.transform(serverMs))),
-  }),
 };
 
 const peer = v.pipe(v.string(), v.transform(peerId));

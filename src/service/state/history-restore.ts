@@ -3,22 +3,28 @@ import { localMs, type LocalMs } from '../../domain/base/time';
 import { resumeIncidents } from '../../domain/cluster/incidents/resume';
 import { restoreLag } from '../../domain/cluster/lag/saved';
 import { evidenceBefore } from '../../domain/cluster/meta/leader-evidence';
+import type { SavedMessage } from '../../domain/failures/ledger';
 import type { SessionHistory } from '../../engine/modules/history/module';
 import { archivePart, restoredArchive } from './archive-part';
+import { readFailures, restoreFailures } from './failures-restore';
 import type { HistoryFiles } from './history-files';
-import { activityPart, alivePart, evacuationPart, failedMessagesPart, lagPart, leadersPart } from './history-parts';
+import { activityPart, alivePart, evacuationPart, lagPart, leadersPart } from './history-parts';
 import { findingsPart, incidentsPart, restoredIncidents } from './incidents-part';
 import { restoreRuns, runsPart } from './runs-part';
 import { restoreTrends, trendsPart, weeksPart } from './trends-part';
 
 export type EarlierHistory = Awaited<ReturnType<typeof readHistory>>;
 
-export async function readHistory(files: HistoryFiles, cluster: string) {
+export async function readHistory(
+  files: HistoryFiles,
+  cluster: string,
+  journal: Promise<readonly SavedMessage[] | null>,
+) {
   const [alive, activity, failed, leaders, incidents, evacuation, lag, trends, runs, archive, findings, weeks] =
     await Promise.all([
       files.read(cluster, alivePart),
       files.read(cluster, activityPart),
-      files.read(cluster, failedMessagesPart),
+      readFailures(files, cluster, journal),
       files.read(cluster, leadersPart),
       files.read(cluster, incidentsPart),
       files.read(cluster, evacuationPart),
@@ -44,7 +50,7 @@ export function restoreHistory(session: SessionHistory, earlier: EarlierHistory,
     restoredArchive(earlier.archive?.items ?? []),
   );
   session.findings.restore(earlier.findings?.items.toReversed() ?? [], stoppedAt);
-  session.failedMessages.restore(earlier.failed?.items.toReversed() ?? []);
+  restoreFailures(session, earlier.failed, stoppedAt);
   if (lastAlive !== null) session.activity.notRunning(stoppedAt, since);
 
   if (earlier.leaders) {

@@ -6,7 +6,7 @@ import type { SessionHistory } from '../../engine/modules/history/module';
 import type { RunsModule } from '../../engine/modules/runs/module';
 import { mebibyte, saved } from './history-format';
 
-const { time, count, server, domain, stream } = saved;
+const { time, count, server, domain, stream, kind } = saved;
 const account = v.pipe(v.string(), v.transform(accountId));
 const choices = v.object({
   system: v.string(),
@@ -37,6 +37,20 @@ const savedRun = v.object({
       kind: v.literal('verification'),
       streams: v.pipe(v.array(stream), v.readonly()),
       movesLeaders: v.boolean(),
+    }),
+    v.object({
+      kind: v.literal('resend'),
+      streams: v.pipe(v.array(stream), v.readonly()),
+      target: v.nullable(
+        v.variant('kind', [
+          kind('original', {}),
+          kind('subject', { subject: v.string() }),
+          kind('header', { name: v.string() }),
+        ]),
+      ),
+      isDirect: v.boolean(),
+      removesOriginals: v.boolean(),
+      rate: v.nullable(count),
     }),
   ]),
   account: v.nullable(account),

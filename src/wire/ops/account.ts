@@ -1,6 +1,7 @@
 import type { StreamConsumers } from '../../domain/account/queries/account';
 import { approximate, type Limit } from '../../domain/base/count';
 import { consumerName, streamName } from '../../domain/base/ids';
+import { isReader } from '../../domain/cluster/verification/readers';
 import { readConsumerConfig } from '../../domain/config/consumer/wire';
 import type { AccountLimits, ExistingStream, Limits } from '../../domain/config/stream/context';
 import { readStreamConfig } from '../../domain/config/stream/wire';
@@ -21,6 +22,7 @@ import {
 } from '../decode';
 import { exact } from '../exact';
 import { apiFamily } from '../family';
+import { consumerInfoOf } from './consumer-info';
 
 /** One page of a list. */
 export interface Page<Item> {
@@ -99,6 +101,20 @@ export const consumerListPage = apiFamily<Page<StreamConsumers['consumers'][numb
     return { name: field(consumer, 'name', named(consumerName)), config: readConsumerConfig(config).config };
   });
   return page(reply, items);
+});
+
+/** The same with each consumer's state. */
+export const consumerStatePage = apiFamily('CONSUMER.LIST', (reply) => {
+  const items = rows(reply, 'consumers', (row) => ({
+    name: field(fields(row), 'name', named(consumerName)),
+    ...consumerInfoOf(fields(row)),
+  }));
+  // Conclave's own temporary consumers get no application's messages, so it does not matter if one is silent.
+  const silent = rows(reply, 'missing', text).filter(
+    (name) => isReader(name) && !items.some((one) => one.name === name),
+  );
+  const listed = page(reply, items);
+  return { ...listed, missing: listed.missing - silent.length };
 });
 
 /** `$JS.API.INFO`: one set of limits, or one per replica count (`tiers`: `R1`, `R3`). */

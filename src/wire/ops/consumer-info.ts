@@ -27,7 +27,7 @@ export const consumerStatesReply = apiFamily('CONSUMER.LIST', (reply) =>
   rows(reply, 'consumers', (row) => consumerInfoOf(fields(row))),
 );
 
-function consumerInfoOf(reply: ReplyFields): ConsumerInfoResult {
+export function consumerInfoOf(reply: ReplyFields): ConsumerInfoResult {
   const given = field(reply, 'config', fields);
   return { facts: factsOf(reply, given), ...readConsumerConfig(exact(given)) };
 }

@@ -47,6 +47,13 @@ export function republicationOf(message: StreamMessage, draft: PublishDraft): Pu
   return publicationOf(isCrLf ? { ...draft, body: draft.body.replaceAll('\n', '\r\n') } : draft);
 }
 
+/** The publisher's own headers: all but the orders to the server. */
+export function ownHeaders(message: Pick<StreamMessage, 'headers' | 'headerBlock'>): HeaderLines {
+  return linesOf(message)
+    .filter((line) => !isOrder(line))
+    .map(pairOf);
+}
+
 export function droppedHeaders(message: StreamMessage): HeaderLines {
   return linesOf(message).filter(isOrder).map(pairOf);
 }
@@ -86,7 +93,7 @@ function isRespelled(message: StreamMessage): boolean {
 }
 
 /** From the stored bytes, because the parsed fields have lost the spaces around their values. */
-function linesOf({ headers, headerBlock }: StreamMessage): readonly string[] {
+function linesOf({ headers, headerBlock }: Pick<StreamMessage, 'headers' | 'headerBlock'>): readonly string[] {
   return headers.kind === 'read' ? (textOf(headerBlock) ?? '').split('\r\n').slice(1, -2) : [];
 }
 
@@ -98,10 +105,6 @@ function pairOf(line: string): HeaderLines[number] {
 const firstId = ({ seq, time }: StreamMessage) => `again-${String(seq)}-${String(time)}`;
 const lineOf = ([name, value]: HeaderLines[number]) => `${name}: ${value}`;
 const isOrder = (line: string) => /^\s*nats-/i.test(line);
-const ownHeaders = (message: StreamMessage) =>
-  linesOf(message)
-    .filter((line) => !isOrder(line))
-    .map(pairOf);
 const asInTextArea = (text: string) => text.replace(/\r\n?/g, '\n');
 
 function editableText(body: Uint8Array): string | null {

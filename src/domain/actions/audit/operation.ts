@@ -22,6 +22,9 @@ const natures = {
   keyPurge: 'write',
   objectUpload: 'write',
   objectDelete: 'write',
+  failuresResend: 'write',
+  failuresKeep: 'write',
+  messagesReplay: 'write',
   streamingCopy: 'write',
   streamingSwitch: 'write',
 
@@ -33,6 +36,9 @@ const natures = {
   replicasVerify: 'copy',
 
   streamingPause: 'own',
+  failuresKeepEnd: 'own',
+  failuresDismiss: 'own',
+  failuresReopen: 'own',
   runPause: 'own',
   runCancel: 'own',
   incidentAcknowledge: 'own',
@@ -88,6 +94,8 @@ export interface OperationTally {
   readonly sequences?: readonly [Count, Count];
   /** The messages in a rollup's scope, counted just before it was sent. */
   readonly purged?: Count;
+  /** The originals that were removed after their copies were stored. */
+  readonly removed?: number;
 }
 
 export function isOperation(asked: Command | AuditedOperation): asked is AuditedOperation {

@@ -1,3 +1,4 @@
+import type { Count } from '../../base/count';
 import type { ConsumerKey, StreamKey } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
 import type { VarzReply } from '../../replies/servers';
@@ -8,6 +9,7 @@ import type { RememberedStream } from '../inventory/inventory';
 import type { Loss } from '../losses/loss';
 import type { ApiEcho } from '../model/api-echo';
 import type { ClusterModel } from '../model/cluster-model';
+import type { FailureState } from '../model/failure-state';
 import type { TopologyModel } from '../topology/topology-model';
 import type { TrendHistory } from '../trends/history';
 import type { Comparisons } from '../verification/comparison';
@@ -53,7 +55,9 @@ export interface RuleSources extends AccountSources {
 /** A server's report that a consumer will not deliver a message again. */
 export interface FailureAdvisory {
   readonly consumer: ConsumerKey;
-  readonly sequence: string;
+  readonly sequence: Count;
+  /** Changes while the list of advisories stays the same. */
+  readonly state: FailureState;
   readonly event: 'maxDeliveries' | 'messageTerminated';
   readonly why: string | null;
   readonly at: LocalMs;

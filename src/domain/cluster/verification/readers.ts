@@ -7,8 +7,12 @@ import { consumersWhere, noConsumers } from '../model/stream-consumers';
 /** Begins the names of the temporary consumers that read a replica. */
 export const readerPrefix = '_verify_';
 
+/** Begins the names of those that deliver one failed message to a worker. */
+export const courierPrefix = '_again_';
+
+/** Whether it is one of Conclave's own temporary consumers. */
 export function isReader(consumer: string | null): boolean {
-  return consumer?.startsWith(readerPrefix) === true;
+  return consumer !== null && (consumer.startsWith(readerPrefix) || consumer.startsWith(courierPrefix));
 }
 
 const readersIn = consumersWhere(({ name }) => isReader(name));

@@ -8,6 +8,9 @@ import type { RefusedSignIn } from '../../../domain/cluster/diagnosis/accounts/s
 import { anonymousCheckClientName } from '../../../domain/cluster/model/client-list';
 import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
 import { isReader } from '../../../domain/cluster/verification/readers';
+import { forgetStream } from '../../../domain/failures/follow-model';
+import type { FailureLedger } from '../../../domain/failures/ledger';
+import { ListeningRecord } from '../../../domain/failures/listening';
 import type { AccountEvent, EventChannel, RefusedLogin } from '../../../domain/replies/client-event';
 import { subject, tokens } from '../../../transport/subject';
 import type { Reply, Transport } from '../../../transport/transport';
@@ -17,7 +20,6 @@ import type { Activity } from './activity';
 import { assetSubject, serverSubject, threadOf } from './activity-subject';
 import { AdvisoryCheck } from './advisory-check';
 import { AssetChanges } from './asset-changes';
-import type { FailedMessages } from './failed-messages';
 import { listPolledChanges } from './polled-changes';
 import { RecentIds } from './recent-ids';
 
@@ -28,7 +30,7 @@ const maxRefusedSignIns = 2000;
 type Way = Transport | string | null;
 
 export interface ClientActivityDeps extends Pick<ModuleContext, 'transport' | 'clock' | 'onError'> {
-  readonly history: { readonly since: LocalMs; readonly activity: Activity; readonly failedMessages: FailedMessages };
+  readonly history: { readonly since: LocalMs; readonly activity: Activity; readonly failures: FailureLedger };
   readonly collector: Pick<Collector, 'reaches'>;
 }
 
@@ -39,6 +41,7 @@ export interface ClientActivityDeps extends Pick<ModuleContext, 'transport' | 'c
 export class ClientActivity {
   /** The latest, oldest first, for the rules. */
   readonly refusedSignIns: RefusedSignIn[] = [];
+  readonly listening = new ListeningRecord();
   readonly #deps: ClientActivityDeps;
   readonly #changes: AssetChanges;
   readonly #check: AdvisoryCheck;
@@ -50,6 +53,10 @@ export class ClientActivity {
   #own: ReadonlyMap<AccountId, Transport> = new Map();
   /** At the last model. */
   #ways = new Map<AccountId, Way>();
+  /** The accounts whose advisories have come through an import. */
+  readonly #imported = new Set<AccountId>();
+  /** The socket that brings each account's advisories about failed messages. */
+  #sockets = new Map<AccountId, object | 'missing' | null>();
   readonly #coverage = new Map<AccountId, AdvisoryCoverage>();
 
   constructor(deps: ClientActivityDeps) {
@@ -60,7 +67,7 @@ export class ClientActivity {
       log: history.activity.log,
       model: () => this.#model ?? { accounts: new Map(), streams: new Map(), consumers: new Map() },
       isHeard: (account, channel) => this.#isHeard(account, channel),
-      onStreamDeleted: (stream) => history.failedMessages.forget(stream),
+      onStreamDeleted: (stream) => forgetStream(history.failures, stream),
     });
   }
 
@@ -79,11 +86,13 @@ export class ClientActivity {
     const isUp = ({ link }: ClusterModel) => link === 'live' || link === 'stale';
     if (previous === null || !isUp(previous) || !isUp(model)) this.#interrupted();
     this.#followWays(model, this.#listener);
+    this.#sockets = new Map([...model.accounts.keys()].map((id) => [id, isUp(model) ? this.#socketOf(id) : null]));
+    this.listening.see(this.#sockets, model.now);
     this.#changes.tick(model.now);
     const isHeard = ({ key, account }: StreamModel, from: number) =>
       this.#changes.isPairing(key) || this.#isHeard(account, 'streams', from);
-    const { activity, failedMessages, since } = history;
-    if (previous) listPolledChanges({ log: activity.log, failedMessages }, [previous, model], since, isHeard);
+    const { activity, failures, since } = history;
+    if (previous) listPolledChanges({ log: activity.log, failures }, [previous, model], since, isHeard);
   }
 
   /** Of all accounts, or of one. Accounts are checked only while this is read. */
@@ -106,6 +115,22 @@ export class ClientActivity {
   /** Whether a request to delete one of the account's streams, or the deletion itself, would have been listed. */
   hasAdvisoriesSince(account: AccountId, since: LocalMs): boolean {
     return this.#isHeard(account, 'requests', since) && this.#isHeard(account, 'streams', since);
+  }
+
+  /** Whether it is proved that no advisory about a failed message has been missed since then. */
+  hasFailuresSince(account: AccountId, since: LocalMs): boolean {
+    return this.#isHeard(account, 'messages', since);
+  }
+
+  /** An account may be heard on two sockets. The one that has served so far counts, for as long as it does. */
+  #socketOf(account: AccountId): object | 'missing' | null {
+    if (this.#isCut(account) || this.#listener?.isPaused(account, 'messages') !== false) return null;
+    if (this.#check.of(account).state === 'missing') return 'missing';
+    const { transport } = this.#deps;
+    const own = this.#own.get(account);
+    const isImported = !transport.isMonitoring && (own === undefined || this.#imported.has(account));
+    const sockets = [isImported ? transport.link : null, own?.link ?? null].filter((link) => link !== null);
+    return sockets.find((link) => link === this.#sockets.get(account)) ?? sockets[0] ?? null;
   }
 
   /** With `from`: without a break since then. */
@@ -150,7 +175,8 @@ export class ClientActivity {
     this.#deps.history.activity.log.add({ kind: 'flood', channel, at, ...about }, threadOf('flood', channel, account));
   }
 
-  #receive(channel: EventChannel, account: AccountId, { payload, receivedAt }: Reply): void {
+  #receive(channel: EventChannel, account: AccountId, { subject: sentTo, payload, receivedAt }: Reply): void {
+    if (channel !== 'logins' && !sentTo.startsWith('$JS.')) this.#imported.add(account);
     if (channel === 'requests' && this.#model?.accounts.has(account) === true) this.#check.hear(account, receivedAt);
     if (channel === 'requests' && !mayAuditChange(payload)) return;
     // Any client of an account may publish on these subjects, so what cannot be read says nothing about the servers.
@@ -173,7 +199,7 @@ export class ClientActivity {
 
   #happened(account: AccountId, event: AccountEvent, at: LocalMs): void {
     if (isReader(event.consumer)) return;
-    const { activity, failedMessages } = this.#deps.history;
+    const { activity, failures } = this.#deps.history;
     const about = assetSubject(this.#model?.accounts ?? new Map(), { ...event, account });
     const client = 'client' in event && event.client !== null ? { client: event.client } : {};
     const entry = { at, ...about, ...client };
@@ -195,7 +221,15 @@ export class ClientActivity {
         const sequence = String(event.sequence);
         activity.log.add({ kind, ...entry, sequence, from: why }, threadOf(kind, about));
         if (about.place?.kind === 'consumer')
-          failedMessages.add({ consumer: about.place.consumer, sequence, event: kind, deliveries, why, at, time });
+          failures.report({
+            consumer: about.place.consumer,
+            sequence: event.sequence,
+            event: kind,
+            deliveries,
+            why,
+            at,
+            time,
+          });
         return;
       }
       case 'other':

@@ -1,29 +1,26 @@
-import { streamPlace } from '../../../domain/base/ids';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { FailureLedger } from '../../../domain/failures/ledger';
 import type { Observation } from '../../../domain/replies/observation';
-import { noRows } from '../../session/engine-view';
 import type { EngineModule, ModuleContext, TenantContext, TopicReaders, TopicSource } from '../../session/module';
 import { Activity } from './activity';
 import { ClientActivity } from './client-activity';
 import { EventReader } from './event-reader';
-import { FailedMessages } from './failed-messages';
 import { TenantActivity } from './tenant-activity';
 
 /** The timeline, and the messages that consumers have given up on. */
 export class ActivityModule implements EngineModule {
   readonly activity = new Activity();
-  readonly failedMessages = new FailedMessages();
+  readonly failures = new FailureLedger();
   readonly clients: ClientActivity;
   readonly #reader = new EventReader(this.activity.log);
 
   constructor(private readonly context: ModuleContext) {
-    const { activity, failedMessages } = this;
-    this.clients = new ClientActivity({ ...context, history: { since: context.since, activity, failedMessages } });
+    const { activity, failures } = this;
+    this.clients = new ClientActivity({ ...context, history: { since: context.since, activity, failures } });
   }
 
   readonly topics: TopicReaders = {
     activity: (_, { history }) => this.#reader.select(this.activity.rows, history),
-    failedMessages: (_, { stream }) => this.failedMessages.of(stream),
     advisoryCoverage: () => this.clients.coverage(),
   };
 
@@ -49,8 +46,6 @@ export class ActivityModule implements EngineModule {
       },
       topics: {
         activity: (_, { history }) => reader.select(own.of(this.activity.rows), history),
-        failedMessages: (_, { stream }) =>
-          stream && streamPlace(stream).account === account ? this.failedMessages.of(stream) : noRows,
         advisoryCoverage: () => this.clients.coverage(account),
       },
     };

@@ -1,14 +1,15 @@
 import type { LocalMs } from '../../../domain/base/time';
 import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cluster-model';
+import { forgetStream } from '../../../domain/failures/follow-model';
+import type { FailureLedger } from '../../../domain/failures/ledger';
 import type { ActivityLog } from './activity-log';
-import type { FailedMessages } from './failed-messages';
 
 /**
  * Lists the streams that were created after `since` or deleted, as far as two models show it. `isHeard`: whether
  * the advisories tell of what happened to a stream from that time on.
  */
 export function listPolledChanges(
-  { log, failedMessages }: { readonly log: ActivityLog; readonly failedMessages: FailedMessages },
+  { log, failures }: { readonly log: ActivityLog; readonly failures: FailureLedger },
   [previous, next]: readonly [ClusterModel, ClusterModel],
   since: LocalMs,
   isHeard: (stream: StreamModel, from: number) => boolean,
@@ -22,7 +23,7 @@ export function listPolledChanges(
     if (listed.get(key) === kind) return;
     const place = { kind: 'stream', stream: key } as const;
     log.add({ kind, at: next.now, subject: `${accountName}/${name}`, place, isPolled: true });
-    if (kind === 'streamDeleted') failedMessages.forget(key);
+    if (kind === 'streamDeleted') forgetStream(failures, key);
   };
   for (const [key, stream] of previous.streams) {
     // One that was only remembered from an earlier visit may have been deleted at any time.

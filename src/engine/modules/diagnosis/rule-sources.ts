@@ -49,7 +49,7 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
       comparisons: modules.get(ComparisonsModule).all,
       replicaRemovals: () =>
         replicaRemovals(modules.get(ActivityModule).activity.rows, modules.get(AuditModule).log.entries),
-      failedMessages: modules.get(ActivityModule).failedMessages.all,
+      failedMessages: modules.get(ActivityModule).failures.failures,
     };
   };
 }

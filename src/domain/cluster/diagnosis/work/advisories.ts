@@ -17,6 +17,6 @@ export function byConsumer(advisories: readonly FailureAdvisory[]): AdvisoriesOf
 }
 
 /** The server has terminated an outstanding message, because the stream no longer has it. */
-export function isRemoval({ why }: FailureAdvisory): boolean {
+export function isRemoval({ why }: Pick<FailureAdvisory, 'why'>): boolean {
   return why === 'Unacknowledged message was deleted' || why === 'Message deleted by stream limits';
 }

@@ -1,3 +1,4 @@
+import { oncePer } from '../../../../lib/once-per';
 import { bucketOf } from '../../../base/bucket-names';
 import { approximate, type Count } from '../../../base/count';
 import { isSystemMade } from '../../../base/system-streams';
@@ -8,6 +9,7 @@ import type { ConsumerModel } from '../../model/cluster-model';
 import { isLeftOver, isLongLived, isMqttSession, isOfCopy, longestWait } from '../../model/consumer-plan';
 import { compareSeverity } from '../finding';
 import type { FindingRule } from '../finding-rule';
+import type { FailureAdvisory } from '../rule-input';
 import { byConsumer, isRemoval, type AdvisoriesOf } from './advisories';
 import { confirmed, type Case, type Verdict } from './case';
 import { standstillIds } from './consumer-flow';
@@ -27,6 +29,8 @@ interface Watch {
 
 type LossCase = Case<ConsumerModel, Watch>;
 
+const removalsIn = oncePer((all: readonly FailureAdvisory[]) => byConsumer(all.filter(isRemoval)));
+
 /** A consumer does not get messages that were meant for it, or soon will not. */
 export function consumerLoss(): FindingRule {
   let removalsOf = byConsumer([]);
@@ -45,7 +49,7 @@ export function consumerLoss(): FindingRule {
     return { ...worst, causedBy: standstillIds(row, stream) };
   });
   return (input) => {
-    removalsOf = byConsumer(input.failedMessages.filter(isRemoval));
+    removalsOf = removalsIn(input.failedMessages);
     return rule(input);
   };
 }

@@ -1,0 +1,111 @@
+import { textFinder } from '../../domain/account/bodies/find-text';
+import type { ContentLease, OverBudget } from '../../domain/account/queries/content-budget';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import { deepEqual } from '../../domain/base/equality';
+import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import type { FailureLedger } from '../../domain/failures/ledger';
+import type { ReplayTarget } from '../../domain/failures/resend';
+import type { TrackedMessage } from '../../domain/failures/tracked-message';
+import { groupedOnce } from '../../lib/grouped-once';
+import type { StoredMessage } from '../../wire/ops/stored-message';
+import { leaseFor, memoryFor, readBatch, type ContentAsker } from '../account/content-access';
+import { searchMessage } from '../account/message-search';
+import { batchBytes } from '../account/scan-forward';
+import type { PipelineDeps } from '../deps';
+import { readEach, readTracked, sizeOf, targetSubject } from './read-messages';
+
+/** One request reads no longer than this, and the page asks again for the rest (ms). */
+export const readingTime: DurationMs = 700;
+/** What one entry takes besides its subject (bytes). */
+const entryBytes = 200;
+
+/** What is asked of each message besides its size. */
+export interface Probe {
+  readonly text: string;
+  readonly target: ReplayTarget | null;
+}
+
+export interface IndexEntry {
+  /** That of the probe's target. `null`: the message names none. */
+  readonly subject: string | null;
+  readonly size: number;
+  readonly hasText: boolean;
+  readonly probe: Probe;
+}
+
+export interface IndexProgress {
+  readonly unread: number;
+  readonly problem: AccountQueryFailure | null;
+}
+
+/** What one page has had read of failed messages, so that searching, grouping and planning read each only once. */
+export class ContentIndex {
+  readonly #entries = new Map<TrackedMessage, IndexEntry>();
+  readonly #leases = new Map<AccountId, ContentLease>();
+
+  constructor(
+    private readonly deps: PipelineDeps,
+    private readonly ledger: FailureLedger,
+    private readonly asker: ContentAsker,
+  ) {}
+
+  /** `undefined`: the message is gone, or has not been read with this probe. */
+  get(message: TrackedMessage, { text, target }: Probe): IndexEntry | undefined {
+    const entry = isGone(message) ? undefined : this.#entries.get(message);
+    if (entry === undefined || !deepEqual(entry.probe.target, target)) return undefined;
+    if (text === '') return entry.hasText ? entry : { ...entry, hasText: true };
+    return entry.probe.text === text ? entry : undefined;
+  }
+
+  /** Reads some more, the newest first. A stream that cannot be read does not hold up the others. */
+  async read(messages: readonly TrackedMessage[], probe: Probe): Promise<IndexProgress> {
+    const { deps, ledger, asker } = this;
+    const isUnread = (message: TrackedMessage) => !isGone(message) && this.get(message, probe) === undefined;
+    const unread = messages.filter(isUnread).reverse();
+    const find = textFinder({ text: probe.text, matchCase: false });
+    const until = deps.clock.now() + readingTime;
+    let problem: AccountQueryFailure | null = null;
+    let refusal: OverBudget | null = null;
+    const isOver = () => refusal !== null || deps.clock.now() > until;
+
+    const take = async (message: TrackedMessage, found: StoredMessage | null) => {
+      if (found === null) return;
+      const hasText =
+        probe.text === '' ||
+        find(`${found.subject}\n${message.why ?? ''}`) !== null ||
+        (await searchMessage(find, found)).match !== null;
+      const subject = targetSubject(found, probe.target);
+      if (!this.#entries.has(message)) refusal ??= this.hold(message.stream, subject);
+      if (refusal === null) this.#entries.set(message, { subject, size: sizeOf(found), hasText, probe });
+    };
+    for (const stream of new Set(unread.map((message) => message.stream))) {
+      if (isOver()) break;
+      const read = await readBatch(deps, asker, stream, (apart) =>
+        readEach(ofStream(unread, stream), { read: (message) => readTracked(apart, ledger, message), take, isOver }),
+      );
+      if (!read.ok) problem ??= read.error;
+    }
+    return { unread: unread.filter(isUnread).length, problem: refusal ?? problem };
+  }
+
+  /** Takes the memory for what is remembered of one message from its account's budget. */
+  hold(stream: StreamKey, subject: string | null): OverBudget | null {
+    const { account } = streamPlace(stream);
+    const lease = this.#leases.get(account) ?? leaseFor(this.deps, this.asker, { stream });
+    this.#leases.set(account, lease);
+    return lease.grow(entryBytes + (subject?.length ?? 0), memoryFor(batchBytes));
+  }
+
+  release(): void {
+    this.#entries.clear();
+    for (const lease of this.#leases.values()) lease.release();
+  }
+}
+
+const isGone = ({ isRemoved, kept }: TrackedMessage) => isRemoved && kept === null;
+
+const ofStream = groupedOnce(
+  (messages: readonly TrackedMessage[]) => messages,
+  ({ stream }) => stream,
+);

@@ -1,0 +1,116 @@
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import { add } from '../../domain/base/count';
+import { consumerKey, consumerName, streamPlace, type StreamAddress } from '../../domain/base/ids';
+import type { DurationMs, LocalMs } from '../../domain/base/time';
+import { courierPrefix } from '../../domain/cluster/verification/readers';
+import type { ConsumerConfig } from '../../domain/config/consumer/fields';
+import { jsonText } from '../../domain/config/schema/json-text';
+import type { SentAttempt, TrackedMessage } from '../../domain/failures/tracked-message';
+import { isRecord } from '../../lib/is-record';
+import { ok } from '../../lib/result';
+import { nativeOf, publishOver } from '../../transport/account-client';
+import { overhear } from '../../transport/account-overhear';
+import { anyTail, anyToken, subject, type Subject } from '../../transport/subject';
+import type { Transport, Unsubscribe } from '../../transport/transport';
+import { changeApi, failureOf, isRefusal, type Queried } from '../account/api-request';
+import { requestConsumerInfo } from '../account/consumer';
+import type { PipelineDeps } from '../deps';
+
+/** If Conclave stops, a courier can tell for this long what has become of its message (ms). */
+const lifetime: DurationMs = 3_600_000;
+const createDeadline: DurationMs = 5000;
+
+/** What a worker has answered, or else what the courier's state tells. */
+export type CourierReport = 'processed' | 'failed' | 'unconfirmed' | 'undelivered' | 'outstanding' | 'missing';
+
+/**
+ * A temporary consumer that delivers one stored message. It gets one pull, whose reply subject is a worker's inbox, so the
+ * worker sees the message's own subject and headers, and acknowledges it as any other. Nobody pulls a second time.
+ */
+export class Courier {
+  /** What the worker was overheard to answer. */
+  answer: 'processed' | 'failed' | null = null;
+  /** When the worker was last known to have the message. */
+  activeAt: LocalMs;
+  readonly #name: string;
+  readonly #place: StreamAddress;
+  readonly #undo: Unsubscribe[] = [];
+
+  constructor(
+    private readonly deps: PipelineDeps,
+    readonly message: TrackedMessage,
+    readonly attempt: SentAttempt,
+  ) {
+    this.#name = `${courierPrefix}${String(message.id)}_${Math.floor(attempt.at).toString(36)}`;
+    this.#place = streamPlace(attempt.via);
+    this.activeAt = attempt.at;
+  }
+
+  /** Without the permission to overhear, or after a lost connection, {@link Courier.report} still tells. */
+  listen(transport: Transport, onAnswer: () => void): void {
+    const message = ({ body }: { readonly body: Uint8Array }) => {
+      const verb = new TextDecoder().decode(body.subarray(0, 4));
+      if (verb === '+WPI') this.activeAt = this.deps.clock.now();
+      else this.answer ??= verb === '-NAK' || verb === '+TER' ? 'failed' : 'processed';
+      onAnswer();
+    };
+    // Ack subjects come with and without a domain and an account.
+    for (const between of [[], [anyToken, anyToken]]) {
+      const on = subject('$JS', 'ACK', ...between, this.#place.name, this.#name, anyTail);
+      const heard = overhear(transport, on, { message, ended: () => undefined });
+      if (heard.ok) this.#undo.push(heard.value);
+    }
+  }
+
+  create(storedSubject: string, { headersOnly }: ConsumerConfig): Queried<null> {
+    const { via, after } = this.attempt;
+    const limits = this.deps.model()?.streams.get(via)?.config?.other['consumer_limits'];
+    const limit = isRecord(limits) ? Number(limits['inactive_threshold']) : 0;
+    const config = {
+      name: this.#name,
+      description: 'Conclave is delivering a failed message again',
+      deliver_policy: 'by_start_sequence',
+      opt_start_seq: add(after, 1),
+      filter_subject: storedSubject,
+      headers_only: headersOnly,
+      ack_policy: 'explicit',
+      mem_storage: true,
+      inactive_threshold: Math.min(lifetime * 1_000_000, limit || Infinity),
+    };
+    const body = jsonText({ stream_name: this.#place.name, config });
+    return changeApi(this.deps, this.#place, this.#tokens('CREATE'), body, createDeadline);
+  }
+
+  /** Returns why the pull was not sent, or `null`. */
+  deliver(transport: Transport, inbox: Subject): AccountQueryFailure | null {
+    const api = this.deps.apiPrefix(this.#place.account, this.#place.domain);
+    const link = nativeOf(transport);
+    if (api === null || !link.ok) return { kind: 'notLive' };
+    const body = new TextEncoder().encode('{"batch":1,"no_wait":true}');
+    const pull = { subject: subject(...api, ...this.#tokens('MSG', 'NEXT')), body, headers: [] };
+    this.activeAt = this.deps.clock.now();
+    const error = publishOver(transport, link.value, pull, inbox);
+    return error && failureOf(error);
+  }
+
+  async report(): Queried<CourierReport> {
+    const info = await requestConsumerInfo(this.deps, consumerKey(this.attempt.via, consumerName(this.#name)));
+    if (!info.ok) return isRefusal(info.error, 'consumerNotFound') ? ok('missing') : info;
+    const { delivered, ackPending } = info.value.facts;
+    if (delivered.consumerSeq === 0) return ok('undelivered');
+    // A message that is terminated leaves the same state as one that is acknowledged.
+    return ok(ackPending === 0 ? 'unconfirmed' : 'outstanding');
+  }
+
+  stopListening(): void {
+    for (const undo of this.#undo.splice(0)) undo();
+  }
+
+  remove(): Queried<null> {
+    return changeApi(this.deps, this.#place, this.#tokens('DELETE'), '');
+  }
+
+  #tokens(...verb: readonly string[]): readonly string[] {
+    return ['CONSUMER', ...verb, this.#place.name, this.#name];
+  }
+}

@@ -1,0 +1,91 @@
+import { pages } from '../account/account';
+import { matchesStreamSubjects } from '../../domain/account/queries/publish-subject';
+import { consumerKey, streamPlace, type StreamKey } from '../../domain/base/ids';
+import { isPublishSubject } from '../../domain/base/subjects';
+import type { DurationMs, LocalMs } from '../../domain/base/time';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { isReader } from '../../domain/cluster/verification/readers';
+import { filtersOf } from '../../domain/config/consumer/fields';
+import type { ResendTrouble } from '../../domain/failures/resend';
+import { routerFor, type Destination, type PublishRoute } from '../../domain/failures/routing';
+import type { SkipReason, TrackedMessage } from '../../domain/failures/tracked-message';
+import { isServerSubject } from '../../domain/session/access/server-subject';
+import { compareNames } from '../../lib/compare-names';
+import { err, ok, type Result } from '../../lib/result';
+import { consumerStatePage } from '../../wire/ops/account';
+import { streamDetailReply } from '../../wire/ops/stream-detail';
+import { requestStreamInfo } from '../account/api-request';
+import type { FailureHost, PipelineDeps } from '../deps';
+
+/** How long a stream's consumers are taken to be the same (ms). */
+const maxAge: DurationMs = 2000;
+
+type Router = ReturnType<typeof routerFor>;
+
+/** Finds out who would get a message that is published now. The model may be a minute behind, so it asks the leaders. */
+export class Destinations {
+  readonly #known = new Map<StreamKey, { readonly at: LocalMs; readonly router: Router }>();
+  /** Of the latest message of a replay, since the next one most likely goes there too. */
+  #latest: StreamModel | undefined;
+
+  constructor(
+    private readonly deps: PipelineDeps,
+    private readonly host: Pick<FailureHost, 'copiesOf'>,
+  ) {}
+
+  /** Until this is called, all routes are by one reading of each stream. */
+  refresh(olderThan = maxAge): void {
+    for (const [stream, { at }] of this.#known) if (this.deps.clock.now() - at >= olderThan) this.#known.delete(stream);
+  }
+
+  /** A failed message goes back into its own stream, and one of a replay into whichever listens on the subject. */
+  async routeOf(
+    { stream, consumer }: Pick<TrackedMessage, 'stream' | 'consumer'>,
+    subject: string | null,
+  ): Promise<Result<PublishRoute | SkipReason, ResendTrouble>> {
+    if (subject === null || !isPublishSubject(subject)) return ok('noSubject');
+    const into = consumer === null ? this.#listenerOf(stream, subject) : stream;
+    if (into === undefined) return ok(isServerSubject(subject) ? 'serverSubject' : 'notListened');
+    const known = this.#known.get(into);
+    if (known) return ok(known.router(subject));
+    const destination = await this.#read(into);
+    if (!destination.ok) return destination;
+    const router = routerFor(destination.value);
+    this.#known.set(into, { at: this.deps.clock.now(), router });
+    return ok(router(subject));
+  }
+
+  #listenerOf(source: StreamKey, subject: string): StreamKey | undefined {
+    const { account, domain } = streamPlace(source);
+    const listens = (one: StreamModel) =>
+      one.account === account && one.domain === domain && matchesStreamSubjects(one.config?.subjects ?? [], subject);
+    if (this.#latest === undefined || !listens(this.#latest))
+      this.#latest = [...(this.deps.model()?.streams.values() ?? [])].find(listens);
+    return this.#latest?.key;
+  }
+
+  async #read(stream: StreamKey): Promise<Result<Destination, ResendTrouble>> {
+    const { deps, host } = this;
+    const place = streamPlace(stream);
+    const [info, listed] = await Promise.all([
+      requestStreamInfo(deps, place, streamDetailReply),
+      pages(deps, place, ['CONSUMER', 'LIST', place.name], consumerStatePage, new AbortController().signal),
+    ]);
+    if (!info.ok) return info;
+    if (!listed.ok) return listed;
+    if (!listed.value.complete) return err({ kind: 'consumersUnknown' });
+    const consumers = listed.value.items
+      .filter(({ name, facts }) => !facts.internal && !isReader(name))
+      .sort((a, b) => compareNames(a.name, b.name))
+      .map(({ name, config, facts }) => ({
+        key: consumerKey(stream, name),
+        config,
+        filters: filtersOf(config),
+        ackFloor: facts.ackFloor.streamSeq,
+        isPaused: facts.paused,
+      }));
+    const model = deps.model();
+    const { config, stored } = info.value;
+    return ok({ stream, config, stored, consumers, copiedTo: model ? host.copiesOf(stream, model) : [] });
+  }
+}

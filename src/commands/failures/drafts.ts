@@ -1,0 +1,126 @@
+import { sequencesBefore } from '../../domain/account/queries/message-search';
+import { add, compare, type Count } from '../../domain/base/count';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { isOpen } from '../../domain/cluster/model/failure-state';
+import type { RoutedMessage } from '../../domain/failures/choose-way';
+import type { FailureLedger } from '../../domain/failures/ledger';
+import { hasContents, selectedOf, type FailureSelection } from '../../domain/failures/listing';
+import type { ReplayTarget, ResendPlanning, ResendSource, ResendTrouble } from '../../domain/failures/resend';
+import { isDueForRemoval, isFailure, isUnsent, type TrackedMessage } from '../../domain/failures/tracked-message';
+import { ok } from '../../lib/result';
+import type { StoredMessage } from '../../wire/ops/stored-message';
+import type { Queried } from '../account/api-request';
+import { readBatch, type ContentAsker } from '../account/content-access';
+import { batchBytes, leaderReadMessages, scanLeader } from '../account/scan-forward';
+import type { PipelineDeps } from '../deps';
+import { readingTime, type ContentIndex, type Probe } from './content-index';
+import { readAt, readEach, sizeOf, targetSubject } from './read-messages';
+
+/** A message that a plan is about. One of a replay is not tracked before its run starts. */
+export interface DraftItem {
+  readonly message: TrackedMessage | ReplayedMessage;
+  /** `null`: it names none. `undefined`: the message is gone. */
+  readonly subject: string | null | undefined;
+  readonly size: number;
+}
+
+export type ReplayedMessage = RoutedMessage & { readonly stream: StreamKey; readonly consumer: null };
+
+export type DraftState =
+  | Exclude<ResendPlanning, { readonly kind: 'ready' }>
+  | { readonly kind: 'read'; readonly items: readonly DraftItem[] };
+
+/** The messages that one dialog is about. They are chosen once, so a failure that comes later is not sent unseen. */
+export interface Draft {
+  /** `null`: they are failed messages. */
+  readonly target: ReplayTarget | null;
+  /** Reads some more of them, if any are left. */
+  readonly advance: () => Promise<DraftState>;
+}
+
+export function failuresDraft(ledger: FailureLedger, index: ContentIndex, selection: FailureSelection): Draft {
+  const { filter, only } = selection;
+  // What may have arrived, or was given up, is sent only if it is asked for by itself or by its state.
+  const isNamed = only !== null || filter.state === 'unknown' || filter.state === 'dismissed';
+  const isSendable = (message: TrackedMessage) =>
+    isOpen(message.state) || isUnsent(message) || (isNamed && ['unknown', 'dismissed'].includes(message.state));
+  const messages = selectedOf(ledger, selection).filter((message) => isFailure(message) && isSendable(message));
+  const probe = { text: only === null ? filter.text : '', target: null };
+  const matches = (message: TrackedMessage) =>
+    only !== null || hasContents(message, filter, (one) => index.get(one, probe));
+  return trackedDraft(index, messages, probe, (one) => matches(one) && (isSendable(one) || one.state === 'gone'));
+}
+
+export function restDraft(ledger: FailureLedger, index: ContentIndex, run: string, target: ReplayTarget | null): Draft {
+  const isLeft = (message: TrackedMessage) =>
+    message.attempt?.run === run && (isUnsent(message) || isDueForRemoval(message));
+  return trackedDraft(index, ledger.all.filter(isLeft), { text: '', target }, isLeft);
+}
+
+function trackedDraft(
+  index: ContentIndex,
+  messages: readonly TrackedMessage[],
+  probe: Probe,
+  isWanted: (message: TrackedMessage) => boolean,
+): Draft {
+  const advance = async (): Promise<DraftState> => {
+    const { unread, problem } = await index.read(messages, probe);
+    if (problem !== null) return { kind: 'failed', trouble: problem };
+    if (unread > 0) return { kind: 'reading', done: messages.length - unread, of: messages.length };
+    const items = messages.filter(isWanted).map((message) => {
+      const entry = index.get(message, probe);
+      return { message, subject: entry?.subject, size: entry?.size ?? 0 };
+    });
+    return { kind: 'read', items };
+  };
+  return { target: probe.target, advance };
+}
+
+type ReplaySource = Extract<ResendSource, { readonly kind: 'replay' }>;
+
+/** `limit`: the most messages that it may have. */
+export function replayDraft(
+  deps: PipelineDeps,
+  asker: ContentAsker,
+  index: ContentIndex,
+  source: ReplaySource,
+  limit: number,
+): Draft {
+  const { stream, from, to, filter, target } = source;
+  const only = source.only && [...new Set(source.only)];
+  const items: DraftItem[] = [];
+  let next = from;
+  let trouble: ResendTrouble | null = null;
+  const isRead = () => (only === null ? compare(next, to) > 0 : items.length === only.length);
+
+  const take = (sequence: Count, found: StoredMessage | null) => {
+    const subject = found === null ? undefined : targetSubject(found, target);
+    const message = { stream, sequence, consumer: null, isRemoved: false, kept: null };
+    items.push({ message, subject, size: found === null ? 0 : sizeOf(found) });
+    trouble ??= items.length > limit ? { kind: 'tooManyMessages', limit } : index.hold(stream, subject ?? null);
+  };
+  const readSome = async (apart: PipelineDeps): Queried<null> => {
+    const until = deps.clock.now() + readingTime;
+    const isOver = () => trouble !== null || deps.clock.now() > until;
+    if (only) return readEach(only.slice(items.length), { read: (seq) => readAt(apart, stream, seq), take, isOver });
+    while (!isRead() && !isOver()) {
+      const request = { from: next, upTo: to, filter, maxMessages: leaderReadMessages, maxBytes: batchBytes };
+      const scan = await scanLeader(apart, streamPlace(stream), request, new AbortController().signal);
+      if (!scan.ok) return scan;
+      for (const message of scan.value.messages) take(message.seq, message);
+      const last = scan.value.messages.at(-1);
+      next = add(scan.value.more && last ? last.seq : to, 1);
+    }
+    return ok(null);
+  };
+
+  const advance = async (): Promise<DraftState> => {
+    const read = isRead() || trouble !== null ? null : await readBatch(deps, asker, stream, readSome);
+    const problem = trouble ?? (read?.ok === false ? read.error : null);
+    if (problem !== null) return { kind: 'failed', trouble: problem };
+    if (isRead()) return { kind: 'read', items };
+    if (only) return { kind: 'reading', done: items.length, of: only.length };
+    return { kind: 'reading', done: sequencesBefore(next, from), of: sequencesBefore(add(to, 1), from) };
+  };
+  return { target, advance };
+}

@@ -1,0 +1,125 @@
+import { streamRequest } from '../../domain/config/stream/wire';
+import { previewOf } from '../../domain/account/bodies/preview';
+import type { SequenceRange } from '../../domain/account/queries/messages';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { CommandPort, Outcome } from '../../domain/actions/commands/command';
+import type { Count } from '../../domain/base/count';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { jsonText } from '../../domain/config/schema/json-text';
+import {
+  isKeepStreamFor,
+  keepStreamConfig,
+  keepStreamOf,
+  type KeepLimits,
+  type KeepOutcome,
+} from '../../domain/failures/keep-stream';
+import type { FailurePreview, FailurePreviews, ReadContents } from '../../domain/failures/listing';
+import type { ResendPlanning, ResendRequest, ResendTrouble } from '../../domain/failures/resend';
+import type { TrackedMessage } from '../../domain/failures/tracked-message';
+import type { Result } from '../../lib/result';
+import type { StoredMessage } from '../../wire/ops/stored-message';
+import type { Queried } from '../account/api-request';
+import { readBatch } from '../account/content-access';
+import type { FailureHost, PipelineDeps } from '../deps';
+import { Keeper } from './keeper';
+import { PageReadings } from './page-readings';
+import { readAdvisories } from './read-advisories';
+import { readEach, readTracked } from './read-messages';
+import { Resender } from './resender';
+import { WorkerWatch } from './workers';
+
+export interface DeskParts {
+  readonly deps: PipelineDeps;
+  readonly actions: CommandPort;
+  /** The pipeline as a page's person or tenant has it. */
+  readonly pipelineFor: (page: QueryingPage) => PipelineDeps;
+}
+
+/** All work on failed messages that reads their contents or changes the cluster. */
+export class FailureDesk {
+  readonly keeper: Keeper;
+  readonly #resender: Resender;
+  readonly #readings: PageReadings;
+  readonly #workers: WorkerWatch;
+  readonly #stopped = new AbortController();
+
+  constructor(
+    private readonly parts: DeskParts,
+    private readonly host: FailureHost,
+  ) {
+    this.keeper = new Keeper(parts.deps, host, this.#stopped.signal);
+    this.#readings = new PageReadings(host.ledger);
+    this.#workers = new WorkerWatch(parts.deps, host);
+    this.#resender = new Resender(host, this.#readings, this.#workers, this.#stopped.signal);
+  }
+
+  /** Reads some more of the messages' subjects, and looks for a text in them. */
+  inspect(messages: readonly TrackedMessage[], text: string, page: QueryingPage) {
+    const probe = { text, target: null };
+    return this.#readings.use(this.parts.pipelineFor(page), page, async ({ index }) => {
+      const contentsOf: ReadContents = (message) => index.get(message, probe);
+      return { ...(await index.read(messages, probe)), contentsOf };
+    });
+  }
+
+  async preview(messages: readonly TrackedMessage[], page: QueryingPage): Promise<FailurePreviews> {
+    const previews: FailurePreview[] = [];
+    let problem: AccountQueryFailure | null = null;
+    const take = ({ account, id }: TrackedMessage, found: StoredMessage | null) => {
+      if (found)
+        previews.push({ account, id, subject: found.subject, size: found.body.length, preview: previewOf(found.body) });
+    };
+    for (const stream of new Set(messages.map((message) => message.stream))) {
+      const own = messages.filter((message) => message.stream === stream);
+      const read = await readBatch(this.parts.pipelineFor(page), page, stream, (apart) =>
+        readEach(own, { read: (message) => readTracked(apart, this.host.ledger, message), take }),
+      );
+      if (!read.ok) problem ??= read.error;
+    }
+    return { previews, problem };
+  }
+
+  plan(request: ResendRequest, page: QueryingPage): Promise<ResendPlanning> {
+    return this.#resender.plan(this.parts.pipelineFor(page), request, page);
+  }
+
+  start(request: ResendRequest, basis: string, page: QueryingPage): Promise<Result<string, ResendTrouble>> {
+    return this.#resender.start(this.parts.pipelineFor(page), request, basis, page);
+  }
+
+  troubleOf(run: string): ResendTrouble | null {
+    return this.#resender.troubleOf(run);
+  }
+
+  /** Creates the stream for the copies of a stream's failed messages, unless it exists. */
+  async prepareKeeping(stream: StreamKey, limits: KeepLimits, page: QueryingPage): Promise<KeepOutcome> {
+    const { actions, pipelineFor } = this.parts;
+    const deps = pipelineFor(page);
+    const { account, domain } = streamPlace(stream);
+    await deps.read({ kind: 'account', account });
+    const [source, existing] = [stream, keepStreamOf(stream)].map((key) => deps.model()?.streams.get(key));
+    if (existing) return { kind: isKeepStreamFor(stream, existing) ? 'done' : 'nameTaken' };
+    if (!source) return notCreated({ kind: 'aborted', reason: 'notReported' });
+    const { person, tenant } = page.service ?? {};
+    const config = jsonText(streamRequest(keepStreamConfig(source, limits)));
+    const plan = await actions.plan({ kind: 'streamCreate', account, domain, config }, tenant);
+    if (plan.permit.kind === 'refused') return notCreated({ kind: 'aborted', reason: plan.permit.reason });
+    const ran = await actions.run(plan, this.#stopped.signal, person, tenant);
+    if (!ran.ok) return notCreated({ kind: 'aborted', reason: ran.error });
+    return ran.value.kind === 'verified' ? { kind: 'done' } : notCreated(ran.value);
+  }
+
+  readAdvisories(stream: StreamModel, range: SequenceRange): Queried<Count> {
+    return readAdvisories(this.parts.deps, this.host.ledger, stream, range);
+  }
+
+  stop(): void {
+    this.#stopped.abort();
+    this.#readings.stop();
+    this.#workers.stop();
+  }
+}
+
+const notCreated = (outcome: Outcome): KeepOutcome => ({ kind: 'notCreated', outcome });

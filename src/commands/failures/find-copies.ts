@@ -1,0 +1,82 @@
+import { add, approximate, compare, min, subtract, type Count } from '../../domain/base/count';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import type { StreamConfig } from '../../domain/config/stream/fields';
+import { copyIdOf, headerValue } from '../../domain/failures/copy-headers';
+import { isSent, type SentAttempt, type TrackedMessage } from '../../domain/failures/tracked-message';
+import { groupedOnce } from '../../lib/grouped-once';
+import { err, ok } from '../../lib/result';
+import { streamDetailReply } from '../../wire/ops/stream-detail';
+import { requestStreamInfo, type Queried } from '../account/api-request';
+import { batchBytes, leaderReadMessages, scanLeader } from '../account/scan-forward';
+import type { PipelineDeps } from '../deps';
+import { note, type RunContext } from './run-context';
+
+/**
+ * Whether a copy without an acknowledgement has arrived can be settled in two ways. While the stream remembers the copy's
+ * id, publishing it again is harmless, and the acknowledgement names the sequence either way. Later, the messages that were
+ * stored after it left are searched for that id. That proves its absence only if none of them has been removed.
+ */
+
+/** So much of the duplicate window must be left, for reading the message and for the request (ms). */
+const windowMargin: DurationMs = 20_000;
+const maxSearched = 100_000;
+
+type Doubted = TrackedMessage & { readonly attempt: SentAttempt };
+
+/** Afterwards, those that are still in doubt can be published again under the same id. */
+export async function findCopies(context: RunContext, messages: readonly TrackedMessage[]): Queried<null> {
+  const doubted = messages.filter(
+    (one): one is Doubted => isSent(one.attempt) && one.attempt.outcome === 'inDoubt' && one.attempt.way === 'publish',
+  );
+  for (const via of new Set(doubted.map(({ attempt }) => attempt.via))) {
+    const place = streamPlace(via);
+    await context.deps.read({ kind: 'account', account: place.account, stream: place.name });
+    const info = await requestStreamInfo(context.deps, place, streamDetailReply);
+    if (!info.ok) return info;
+    const since = remembersIdsSince(context.deps, via, info.value.config);
+    if (since === null) return err({ kind: 'silent' });
+    const forgotten = doubted.filter(({ attempt }) => attempt.via === via && attempt.at < since);
+    const searched =
+      forgotten.length === 0 ? ok(null) : await search(context, via, forgotten, info.value.stored.lastSeq);
+    if (!searched.ok) return searched;
+  }
+  return ok(null);
+}
+
+/** A server that restarts forgets the ids of the messages that it no longer stores. `null`: the leader is not known now. */
+function remembersIdsSince(deps: PipelineDeps, stream: StreamKey, { duplicateWindow }: StreamConfig): number | null {
+  const model = deps.model();
+  const leadership = model?.streams.get(stream)?.group.leadership;
+  if (leadership?.kind !== 'led') return null;
+  const leader = model?.servers.get(leadership.by);
+  const upSince = leader?.isStartOutdated ? null : leader?.upSince;
+  return Math.max(upSince ?? Infinity, deps.clock.now() - approximate(duplicateWindow) / 1_000_000 + windowMargin);
+}
+
+async function search(context: RunContext, via: StreamKey, messages: readonly Doubted[], upTo: Count): Queried<null> {
+  const { deps, ledger, signal } = context;
+  const sought = new Set(messages);
+  const withId = groupedOnce(
+    (all: readonly Doubted[]) => all,
+    (one) => copyIdOf(one, one.attempt.at),
+  );
+  let from = add(messages.map(({ attempt }) => attempt.after).reduce(min), 1);
+  // A stream that has not reached the sequence is another one.
+  let isWhole = compare(subtract(from, 1), upTo) <= 0;
+  for (let searched = 0; sought.size > 0 && compare(from, upTo) <= 0;) {
+    const request = { from, upTo, filter: '', maxMessages: leaderReadMessages, maxBytes: batchBytes };
+    const scan = await scanLeader(deps, streamPlace(via), request, signal);
+    if (!scan.ok) return scan;
+    for (const stored of scan.value.messages) {
+      isWhole &&= compare(stored.seq, from) === 0;
+      from = add(stored.seq, 1);
+      for (const one of withId(messages, headerValue(stored, 'Nats-Msg-Id') ?? ''))
+        if (sought.delete(one)) ledger.stored(one, one.attempt, stored.seq);
+    }
+    searched += scan.value.messages.length;
+    if (!scan.value.more || searched >= maxSearched) break;
+  }
+  if (!isWhole || compare(from, upTo) <= 0) for (const one of sought) note(context, one, 'unknown');
+  return ok(null);
+}

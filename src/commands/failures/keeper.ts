@@ -1,0 +1,123 @@
+import { isSettled } from '../../domain/cluster/model/failure-state';
+import type { Publication } from '../../domain/account/queries/publish';
+import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import { consumerPlace, streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { keepPrefixOf, keepStreamOf, keptHeaders } from '../../domain/failures/keep-stream';
+import type { KeepProblem } from '../../domain/failures/listing';
+import { isFailure, type FailedMessage, type TrackedMessage } from '../../domain/failures/tracked-message';
+import { err, ok } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
+import type { StoredMessage } from '../../wire/ops/stored-message';
+import type { Queried } from '../account/api-request';
+import { readBatch, unasked } from '../account/content-access';
+import { ownConnection } from '../account/own-connection';
+import { send } from '../account/publish';
+import { batchBytes } from '../account/scan-forward';
+import type { FailureHost, PipelineDeps } from '../deps';
+import { readEach, readTracked, sizeOf } from './read-messages';
+
+const maxBatch = 128;
+const retryPause: DurationMs = 2000;
+
+interface Queue {
+  readonly waiting: Set<FailedMessage>;
+  problem: KeepProblem | null;
+}
+
+/** Copies failed messages into the streams that keep them, as soon as their advisories arrive. */
+export class Keeper {
+  /** Each is being worked on. */
+  readonly #queues = new Map<StreamKey, Queue>();
+
+  constructor(
+    private readonly deps: PipelineDeps,
+    private readonly host: Pick<FailureHost, 'ledger' | 'onError'>,
+    private readonly signal: AbortSignal,
+  ) {}
+
+  /** Why copies of this stream's messages are not being made, or could not be now. */
+  problemOf(stream: StreamKey): KeepProblem | null {
+    if (this.deps.model()?.streams.has(keepStreamOf(stream)) === false) return { kind: 'noStream' };
+    const transport = ownConnection(this.deps, streamPlace(stream).account);
+    return transport.ok ? (this.#queues.get(stream)?.problem ?? null) : transport.error;
+  }
+
+  keep(message: TrackedMessage): void {
+    if (!isFailure(message) || message.kept !== null || message.isMissed || isSettled(message.state)) return;
+    const known = this.#queues.get(message.stream);
+    const queue = known ?? { waiting: new Set(), problem: null };
+    queue.waiting.add(message);
+    this.#queues.set(message.stream, queue);
+    if (known === undefined) this.#drain(message.stream, queue).catch(this.host.onError);
+  }
+
+  /** Copies nothing more of this stream. */
+  forget(stream: StreamKey): void {
+    this.#queues.get(stream)?.waiting.clear();
+  }
+
+  async #drain(stream: StreamKey, queue: Queue): Promise<void> {
+    const { deps, signal, host } = this;
+    try {
+      // Lets the advisories that have arrived together make up one batch.
+      await sleep(deps.clock, 0);
+      while (queue.waiting.size > 0 && !signal.aborted) {
+        const copied = await readBatch(deps, unasked, stream, (apart) => this.#copySome(apart, stream, queue.waiting));
+        queue.problem = copied.ok ? null : copied.error;
+        if (copied.ok) continue;
+        for (const message of queue.waiting) if (host.ledger.get(message) !== message) queue.waiting.delete(message);
+        await sleep(deps.clock, retryPause, signal);
+      }
+    } finally {
+      this.#queues.delete(stream);
+    }
+  }
+
+  async #copySome(deps: PipelineDeps, stream: StreamKey, waiting: Set<FailedMessage>): Queried<null> {
+    const { ledger } = this.host;
+    const transport = ownConnection(deps, streamPlace(stream).account);
+    if (!transport.ok) return transport;
+    const batch: FailedMessage[] = [];
+    for (const message of waiting) if (batch.push(message) === maxBatch) break;
+
+    const copies: Queried<null>[] = [];
+    let bytes = 0;
+    const copy = async (message: FailedMessage, found: StoredMessage | null): Queried<null> => {
+      const sent =
+        found && (await send(deps, transport.value, streamPlace(keepStreamOf(stream)).name, copyOf(message, found)));
+      if (sent?.ok === false && !canNeverBeKept(sent.error)) return sent;
+      if (sent?.ok && sent.value.sequence === 0) return err({ kind: 'outcomeUnknown' });
+      ledger.change(message, sent?.ok ? { kept: sent.value.sequence } : { isMissed: true });
+      waiting.delete(message);
+      return ok(null);
+    };
+    const read = await readEach(batch, {
+      read: (message) => readTracked(deps, ledger, message),
+      take: (message, found) => {
+        bytes += found === null ? 0 : sizeOf(found);
+        copies.push(copy(message, found));
+      },
+      isOver: () => bytes >= batchBytes,
+    });
+    return (await Promise.all(copies)).find((one) => !one.ok) ?? read;
+  }
+}
+
+/** Its id is the same for each try, and in each tab of a browser. */
+function copyOf(failure: FailedMessage, original: StoredMessage): Publication {
+  return {
+    subject: `${keepPrefixOf(failure.stream)}.${original.subject}`,
+    body: original.body,
+    headers: keptHeaders(failure, original),
+    id: `failed-${consumerPlace(failure.consumer).name}-${String(original.seq)}-${original.timeText}`,
+    lastSequence: null,
+    lastSubjectSequence: null,
+    ttl: null,
+  };
+}
+
+function canNeverBeKept(failure: AccountQueryFailure): boolean {
+  const isTooLarge = failure.kind === 'refused' && /exceeds maximum|too large|to large/.test(failure.description);
+  return isTooLarge || failure.kind === 'tooLarge' || failure.kind === 'unsendable';
+}

@@ -1,0 +1,65 @@
+import { accountInKey, type ConsumerKey } from '../../domain/base/ids';
+import { isOpen } from '../../domain/cluster/model/failure-state';
+import { basisOf } from '../../domain/failures/agreement';
+import type { DirectOffer, ResendChoices, ResendPlan, ResendTrouble } from '../../domain/failures/resend';
+import { countPlan, type PlannedMessage } from '../../domain/failures/resend-plan';
+import type { DestinationConsumer } from '../../domain/failures/routing';
+import { isDueForRemoval, isUnsent } from '../../domain/failures/tracked-message';
+import { ok, type Result } from '../../lib/result';
+import type { FailureHost, PipelineDeps } from '../deps';
+import { Destinations } from './destinations';
+import type { DraftItem } from './drafts';
+import type { WorkerWatch } from './workers';
+
+export interface PlanContext {
+  readonly deps: PipelineDeps;
+  readonly host: FailureHost;
+  readonly workers: WorkerWatch;
+}
+
+/** Works out who would get each message now, and by which way. It changes nothing. */
+export async function makePlan(
+  { deps, host, workers }: PlanContext,
+  items: readonly DraftItem[],
+  choices: ResendChoices,
+): Promise<Result<ResendPlan, ResendTrouble>> {
+  const destinations = new Destinations(deps, host);
+  const planned: PlannedMessage[] = [];
+  const tracked = items.flatMap(({ message }) => ('id' in message ? [message] : []));
+  const consumers = new Map<ConsumerKey, DestinationConsumer | undefined>();
+  for (const { message, subject, size } of items) {
+    if ('id' in message && isDueForRemoval(message) && !isUnsent(message) && !isOpen(message.state)) continue;
+    const route = subject === undefined ? ok('gone' as const) : await destinations.routeOf(message, subject);
+    if (!route.ok) return route;
+    planned.push({ message, route: route.value, size });
+    if (message.consumer !== null && typeof route.value !== 'string' && !consumers.has(message.consumer))
+      consumers.set(
+        message.consumer,
+        route.value.destination.consumers.find(({ key }) => key === message.consumer),
+      );
+  }
+
+  // The first count only finds the consumers whose workers have to be looked at.
+  const offers = new Map<ConsumerKey, DirectOffer>();
+  const count = () => countPlan(planned, choices, host.ledger, (key) => offers.get(key) ?? { kind: 'watching' });
+  const first = count();
+  for (const { consumer: key, messages } of first.direct.slice(0, maxWatchedConsumers)) {
+    const consumer = consumers.get(key);
+    if (consumer && messages > 0) offers.set(key, await workers.of(key).offer(consumer));
+  }
+  for (const { consumer } of first.direct.slice(maxWatchedConsumers)) offers.set(consumer, { kind: 'cannotWatch' });
+
+  const accounts = new Set([...new Set(items.map(({ message }) => message.stream))].map(accountInKey));
+  const withOutcome = (outcome: string) => tracked.filter(({ attempt }) => attempt?.outcome === outcome).length;
+  const plan = {
+    ...(offers.size === 0 ? first : count()),
+    inDoubt: withOutcome('inDoubt'),
+    mayRepeat: withOutcome('unknown'),
+    dueRemovals: tracked.filter(isDueForRemoval).length,
+    needsConnection: [...accounts].filter((account) => deps.senders.own(account) === null),
+  };
+  return ok({ ...plan, basis: basisOf(plan) });
+}
+
+/** Each takes a subscription, and requests to all servers. */
+const maxWatchedConsumers = 20;

@@ -1,0 +1,50 @@
+import { Serial } from '../../lib/serial';
+import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { Cancel } from '../../domain/base/clock';
+import type { DurationMs } from '../../domain/base/time';
+import type { FailureLedger } from '../../domain/failures/ledger';
+import type { PipelineDeps } from '../deps';
+import { ContentIndex } from './content-index';
+import type { Draft } from './drafts';
+
+/** How long what a page has had read is kept after its last request (ms). */
+const keptFor: DurationMs = 120_000;
+
+/** What has been read for one page. Its requests take turns, because they continue each other's reading. */
+export interface PageReading {
+  readonly index: ContentIndex;
+  readonly serial: Serial;
+  draft: { readonly key: string; readonly value: Draft } | null;
+}
+
+/** Keeps each page's reading until the page is closed, or has not used it for a while. */
+export class PageReadings {
+  readonly #open = new Map<QueryingPage, { readonly reading: PageReading; readonly end: () => void; cancel: Cancel }>();
+
+  constructor(private readonly ledger: FailureLedger) {}
+
+  use<Value>(deps: PipelineDeps, page: QueryingPage, work: (reading: PageReading) => Promise<Value>): Promise<Value> {
+    const open = this.#open.get(page) ?? this.#begin(deps, page);
+    open.cancel();
+    open.cancel = deps.clock.after(page.closed.aborted ? 0 : keptFor, open.end);
+    return open.reading.serial.run(() => work(open.reading));
+  }
+
+  stop(): void {
+    for (const { end } of this.#open.values()) end();
+  }
+
+  #begin(deps: PipelineDeps, page: QueryingPage) {
+    const reading = { index: new ContentIndex(deps, this.ledger, page), serial: new Serial(), draft: null };
+    const end = () => {
+      open.cancel();
+      page.closed.removeEventListener('abort', end);
+      this.#open.delete(page);
+      void reading.serial.idle().then(() => reading.index.release());
+    };
+    const open = { reading, end, cancel: (): void => undefined };
+    page.closed.addEventListener('abort', end);
+    this.#open.set(page, open);
+    return open;
+  }
+}

@@ -1,0 +1,42 @@
+import type { SequenceRange } from '../../domain/account/queries/messages';
+import { add, type Count } from '../../domain/base/count';
+import { consumerKey, streamKey, streamPlace } from '../../domain/base/ids';
+import { localMs } from '../../domain/base/time';
+import type { StreamModel } from '../../domain/cluster/model/cluster-model';
+import { isReader } from '../../domain/cluster/verification/readers';
+import { advisoryFilterOf } from '../../domain/failures/advisory-streams';
+import type { FailureLedger } from '../../domain/failures/ledger';
+import { ok } from '../../lib/result';
+import { accountEvents } from '../../wire/client-event';
+import type { Queried } from '../account/api-request';
+import { readBatch, unasked } from '../account/content-access';
+import { batchBytes, leaderReadMessages, scanLeader } from '../account/scan-forward';
+import type { PipelineDeps } from '../deps';
+
+const events = accountEvents(() => null);
+
+/** Reads the next few advisories of an application's stream into the ledger. Returns the sequence to go on with. */
+export function readAdvisories(
+  deps: PipelineDeps,
+  ledger: FailureLedger,
+  stream: StreamModel,
+  { from, to }: SequenceRange,
+): Queried<Count> {
+  const filter = advisoryFilterOf(stream);
+  return readBatch(deps, unasked, stream.key, async (apart) => {
+    const request = { from, upTo: to, filter, maxMessages: 4 * leaderReadMessages, maxBytes: batchBytes };
+    const scan = await scanLeader(apart, streamPlace(stream.key), request, new AbortController().signal);
+    if (!scan.ok) return scan;
+    for (const stored of scan.value.messages) {
+      const read = events.read(stored.body);
+      const advisory = read.ok ? read.value : null;
+      if (advisory?.kind !== 'failedMessage' || advisory.consumer === null || isReader(advisory.consumer)) continue;
+      const { sequence, event, deliveries, why, time } = advisory;
+      const consumer = consumerKey(streamKey(advisory.domain, stream.account, advisory.stream), advisory.consumer);
+      const at = localMs(Math.min(stored.time + stream.clockShift, deps.clock.now()));
+      ledger.report({ consumer, sequence, event, deliveries, why, time, at });
+    }
+    const last = scan.value.messages.at(-1);
+    return ok(add(scan.value.more && last ? last.seq : to, 1));
+  });
+}

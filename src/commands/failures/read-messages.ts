@@ -1,0 +1,76 @@
+import type { Count } from '../../domain/base/count';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { headerValue } from '../../domain/failures/copy-headers';
+import { maxClockSkew } from '../../domain/failures/follow-model';
+import { isKeptCopyOf, keepStreamOf } from '../../domain/failures/keep-stream';
+import type { FailureLedger } from '../../domain/failures/ledger';
+import type { ReplayTarget } from '../../domain/failures/resend';
+import type { TrackedMessage } from '../../domain/failures/tracked-message';
+import { ok } from '../../lib/result';
+import type { StoredMessage } from '../../wire/ops/stored-message';
+import { isRefusal, type Queried } from '../account/api-request';
+import { getMessage } from '../account/message';
+import { batchBytes } from '../account/scan-forward';
+import type { PipelineDeps } from '../deps';
+
+/** Requests that are on their way at one time. Fewer, if the messages are large. */
+const maxParallel = 32;
+
+type Read = StoredMessage | null;
+
+/** Reads a tracked message from its kept copy or its stream, and notes in the ledger what is gone. `null`: both are. */
+export async function readTracked(deps: PipelineDeps, ledger: FailureLedger, message: TrackedMessage): Queried<Read> {
+  const { stream, sequence, kept, time } = message;
+  if (kept !== null) {
+    const copy = await readAt(deps, keepStreamOf(stream), kept);
+    if (!copy.ok || (copy.value !== null && isKeptCopyOf(message, copy.value))) return copy;
+    ledger.change(message, { kept: null, isMissed: true });
+  }
+  if (message.isRemoved) return ok(null);
+  const original = await readAt(deps, stream, sequence);
+  if (!original.ok) return original;
+  // A message that was stored after the failure is another one with the same sequence.
+  if (original.value !== null && original.value.time <= (time ?? Infinity) + maxClockSkew) return original;
+  // A copy may have failed meanwhile, and have taken the original's place.
+  if (message.sequence === sequence) ledger.change(message, { isRemoved: true });
+  return ok(null);
+}
+
+export async function readAt(deps: PipelineDeps, stream: StreamKey, seq: Count): Queried<Read> {
+  const read = await getMessage(deps, streamPlace(stream), { seq });
+  const isDeleted = !read.ok && isRefusal(read.error, 'streamNotFound') && deps.model()?.streams.has(stream) === false;
+  return isDeleted ? ok(null) : read;
+}
+
+export interface Reading<Item> {
+  readonly read: (item: Item) => Queried<Read>;
+  /** Called in the order of the items. */
+  readonly take: (item: Item, message: Read) => void | Promise<void>;
+  readonly isOver?: () => boolean;
+}
+
+/** Reads many messages, several at a time, until one cannot be read. */
+export async function readEach<Item>(items: readonly Item[], { read, take, isOver }: Reading<Item>): Queried<null> {
+  let [next, width, largest] = [0, 4, 1];
+  while (next < items.length && isOver?.() !== true) {
+    const reads = items.slice(next, next + width).map(async (item) => ({ item, found: await read(item) }));
+    for (const { item, found } of await Promise.all(reads)) {
+      if (!found.ok) return found;
+      largest = Math.max(largest, found.value === null ? 0 : sizeOf(found.value));
+      await take(item, found.value);
+    }
+    next += width;
+    width = Math.max(1, Math.min(4 * width, maxParallel, Math.floor(batchBytes / largest)));
+  }
+  return ok(null);
+}
+
+export function sizeOf({ subject, headerBlock, body }: StoredMessage): number {
+  return subject.length + headerBlock.length + body.length;
+}
+
+/** The subject that a message is published to. `null`: it lacks the header that should name one. */
+export function targetSubject(message: StoredMessage, target: ReplayTarget | null): string | null {
+  if (target === null || target.kind === 'original') return message.subject;
+  return target.kind === 'subject' ? target.subject : (headerValue(message, target.name)?.trim() ?? null);
+}

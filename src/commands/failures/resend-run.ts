@@ -1,0 +1,155 @@
+import type { RunStatus } from '../../domain/runs/run';
+import { failed, stopped } from '../../contract/audit-rule';
+import type { StreamKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { maxDirectRate, type ResendTrouble } from '../../domain/failures/resend';
+import { isDueForRemoval, isSent, isUnsent, type TrackedMessage } from '../../domain/failures/tracked-message';
+import { phaseOfRun, type RunDriver, type RunState } from '../../domain/runs/run';
+import { ok } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
+import { isRefusal } from '../account/api-request';
+import { readBatch, type ContentAsker } from '../account/content-access';
+import { batchBytes } from '../account/scan-forward';
+import type { OpenEntry } from '../audit/operation-entry';
+import { Destinations } from './destinations';
+import type { PlanContext } from './make-plan';
+import { isFull } from './publish-copies';
+import { sendBatch, type RunOrder } from './send-batch';
+
+const maxBatch = { published: 256, direct: 10 } as const;
+/** How long a run goes on trying without progress. An election ends much sooner, and an idle worker pulls again (ms). */
+const patience: DurationMs = 90_000;
+const retryPause: DurationMs = 500;
+
+export interface RunItem {
+  readonly message: TrackedMessage;
+  readonly size: number;
+}
+
+export interface ResendSetup extends PlanContext, RunOrder {
+  readonly id: string;
+  readonly asker: ContentAsker;
+  /** Those of one stream follow each other. */
+  readonly items: readonly RunItem[];
+  /** How many an earlier start of the same run has dealt with. */
+  readonly doneBefore: number;
+  /** By stream. */
+  readonly entries: ReadonlyMap<StreamKey, OpenEntry>;
+  readonly signal: AbortSignal;
+}
+
+/** Sends messages again, one batch after another, at the chosen pace. */
+export class ResendRun implements RunDriver {
+  /** What has stopped it. */
+  trouble: ResendTrouble | null = null;
+  #state: RunState = 'running';
+  #next = 0;
+  readonly #interrupt = new AbortController();
+  readonly #tallies = new Map<StreamKey, { sent: number; removed: number }>();
+
+  constructor(private readonly setup: ResendSetup) {}
+
+  status(): RunStatus {
+    const { doneBefore, items } = this.setup;
+    return { state: this.#state, progress: { done: doneBefore + this.#next, of: doneBefore + items.length } };
+  }
+
+  readonly pause = () => this.#halt('pausing');
+  readonly cancel = () => this.#halt('cancelling');
+
+  async run(): Promise<void> {
+    const { host, items, entries, signal } = this.setup;
+    this.trouble = await this.#sendAll().catch((error: unknown) => {
+      host.onError(error);
+      return { kind: 'outcomeUnknown' } as const;
+    });
+    for (const { message } of items.slice(this.#next))
+      if (isSent(message.attempt) && message.attempt.outcome === 'sending')
+        host.ledger.change(message, { attempt: { ...message.attempt, outcome: 'inDoubt' } });
+    if (!signal.aborted) await this.#save();
+
+    const ends: Partial<Record<RunState, RunState>> = { pausing: 'paused', cancelling: 'cancelled' };
+    const isDone = this.#next === items.length;
+    this.#state = isDone ? 'done' : signal.aborted ? 'interrupted' : (ends[this.#state] ?? 'stopped');
+    const unfinished = new Set(items.slice(this.#next).map(({ message }) => message.stream));
+    const outcome = this.trouble === null ? stopped : failed(this.trouble.kind);
+    for (const [stream, entry] of entries) {
+      const { sent = 0, removed = 0 } = this.#tallies.get(stream) ?? {};
+      void entry.end({
+        tally: { messages: sent, ...(removed > 0 && { removed }) },
+        ...(unfinished.has(stream) && { outcome }),
+      });
+    }
+  }
+
+  #halt(state: RunState): void {
+    if (phaseOfRun({ state: this.#state }) === 'active') this.#state = state;
+    this.#interrupt.abort();
+  }
+
+  async #sendAll(): Promise<ResendTrouble | null> {
+    const { deps, host, items, id, asker, signal, task } = this.setup;
+    const { clock } = deps;
+    const destinations = new Destinations(deps, host);
+    const count = (what: 'sent' | 'removed', stream: StreamKey) => {
+      const tally = this.#tallies.get(stream) ?? { sent: 0, removed: 0 };
+      this.#tallies.set(stream, { ...tally, [what]: tally[what] + 1 });
+    };
+    const context = { ...this.setup, ledger: host.ledger, run: id, destinations, count, save: () => this.#save() };
+    const rate = Math.min(task.rate ?? Infinity, task.isDirect ? maxDirectRate : Infinity);
+    let progressAt = clock.now();
+
+    while (this.#state === 'running' && !signal.aborted) {
+      const startedAt = clock.now();
+      const batch = this.#nextBatch(rate);
+      if (batch[0] === undefined) return null;
+      const sent = await readBatch(deps, asker, batch[0].stream, async (apart) =>
+        ok(await sendBatch({ ...context, deps: apart }, batch)),
+      );
+      const trouble = sent.ok ? sent.value : sent.error;
+      const before = this.#next;
+      while (this.#next < items.length && !this.#isLeft(items[this.#next]?.message)) this.#next += 1;
+      if (this.#next > before) progressAt = clock.now();
+      if (trouble !== null && (isLasting(trouble) || clock.now() - progressAt > patience)) return trouble;
+      if (trouble !== null) destinations.refresh(0);
+      const rest = trouble === null ? (1000 * batch.length) / rate - (clock.now() - startedAt) : retryPause;
+      if (rest > 0 && this.#next < items.length) await sleep(clock, rest, this.#interrupt.signal);
+    }
+    return null;
+  }
+
+  #isLeft(message: TrackedMessage | undefined): boolean {
+    const { id, host } = this.setup;
+    const isOwn = message?.attempt?.run === id && host.ledger.get(message) === message;
+    return isOwn && (isUnsent(message) || isDueForRemoval(message));
+  }
+
+  /** A quarter of a second's worth, of one stream. */
+  #nextBatch(rate: number): readonly TrackedMessage[] {
+    const { items, task } = this.setup;
+    const length = Math.min(Math.ceil(rate / 4), maxBatch[task.isDirect ? 'direct' : 'published']);
+    const batch: TrackedMessage[] = [];
+    let bytes = 0;
+    for (const { message, size } of items.slice(this.#next, this.#next + length)) {
+      bytes += size;
+      if (batch[0] !== undefined && (batch[0].stream !== message.stream || bytes > batchBytes)) break;
+      batch.push(message);
+    }
+    return batch;
+  }
+
+  async #save(): Promise<ResendTrouble | null> {
+    try {
+      await this.setup.host.ledger.journal?.save();
+      return null;
+    } catch {
+      return { kind: 'notSaved' };
+    }
+  }
+}
+
+/** Whether trying again at once is of no use. */
+function isLasting(trouble: ResendTrouble): boolean {
+  if (trouble.kind === 'refused') return isFull(trouble) || isRefusal(trouble, 'streamNotFound');
+  return ['planChanged', 'notSaved', 'denied', 'needsConnection', 'unsendable'].includes(trouble.kind);
+}

@@ -1,0 +1,159 @@
+import * as v from 'valibot';
+import { maxMatches, maxSearchTextLength } from '../../domain/account/queries/message-search';
+import { failureStates } from '../../domain/cluster/model/failure-state';
+import type { KeepLimits, KeepOutcome } from '../../domain/failures/keep-stream';
+import {
+  failureGroupings,
+  maxListedFailures,
+  maxSelectedFailures,
+  needsContents,
+  type FailureFilter,
+  type FailureListing,
+  type FailurePreviews,
+  type FailureQuery,
+  type FailureReason,
+} from '../../domain/failures/listing';
+import type {
+  ReplayTarget,
+  ResendChoices,
+  ResendPlanning,
+  ResendRequest,
+  ResendSource,
+  ResendTrouble,
+} from '../../domain/failures/resend';
+import type { TrackedRef } from '../../domain/failures/tracked-message';
+import type { Need } from '../../domain/session/access/grants';
+import type { Result } from '../../lib/result';
+import { allows, ofAccount } from '../access';
+import {
+  account,
+  byKind,
+  consumer,
+  count,
+  list,
+  localTime,
+  shape,
+  stream,
+  text,
+  whole,
+  upTo,
+} from '../arguments/fields';
+import { limited } from '../arguments/reading';
+import { failed } from '../audit-rule';
+import { mayRemove, mayRun, runs } from '../command-rights';
+import { operation, typed } from '../declare';
+
+const reading = ofAccount('operator', 'messages');
+const sending = ofAccount('operator', 'publish');
+const mayRead: Need = (rights) => allows(reading, rights);
+
+/** Sending a message again shows its contents to whoever subscribes, so it takes the right to read them too. */
+export const maySendAgain: Need = (rights) => allows(sending, rights) && mayRead(rights);
+/** Each direct delivery creates a consumer. */
+export const mayDeliverDirectly = runs('consumerCreate');
+export const mayKeepFailures: Need = (rights) => maySendAgain(rights) && mayRun(rights, 'streamCreate');
+
+const id = v.pipe(v.string(), v.maxLength(64));
+const positive = v.pipe(whole, v.minValue(1));
+const refs = (max: number) => list(shape<TrackedRef>({ account, id: whole }), max);
+
+const filter = limited(
+  shape<FailureFilter>({
+    account: v.nullable(account),
+    stream: v.nullable(stream),
+    consumer: v.nullable(consumer),
+    run: v.nullable(id),
+    state: v.nullable(v.picklist([...failureStates, 'open'])),
+    reason: v.nullable(
+      shape<FailureReason>({ event: v.picklist(['maxDeliveries', 'messageTerminated']), why: v.nullable(text) }),
+    ),
+    subject: v.nullable(text),
+    text: v.pipe(v.string(), v.maxLength(maxSearchTextLength)),
+  }),
+  (rights, read) => !needsContents(read) || mayRead(rights),
+);
+const selection = { filter, only: v.nullable(refs(maxSelectedFailures)) };
+
+const request = {
+  draft: id,
+  source: byKind<ResendSource>({
+    failures: selection,
+    replay: {
+      ...{ stream, from: count, to: count, filter: text },
+      only: v.nullable(list(count, maxMatches)),
+      target: byKind<ReplayTarget>({ original: {}, subject: { subject: text }, header: { name: text } }),
+    },
+    rest: { run: id },
+  }),
+  choices: shape<ResendChoices>({
+    isDirect: limited(v.boolean(), (rights, isDirect) => !isDirect || mayDeliverDirectly(rights)),
+    removesOriginals: limited(v.boolean(), (rights, removes) => !removes || mayRemove(rights)),
+    rate: v.nullable(positive),
+  }),
+};
+
+export const failuresContract = {
+  /** Without the right to read messages, it can neither search them nor group them by subject. */
+  listFailures: operation({
+    access: ofAccount('viewer', 'read'),
+    args: shape<FailureQuery>({
+      filter,
+      groupBy: limited(v.nullable(v.picklist(failureGroupings)), (rights, by) => by !== 'subject' || mayRead(rights)),
+      offset: upTo(Number.MAX_SAFE_INTEGER),
+    }),
+    value: typed<FailureListing>(),
+    audit: 'readsOnly',
+  }),
+  previewFailures: operation({
+    access: reading,
+    args: refs(maxListedFailures),
+    value: typed<FailurePreviews>(),
+    audit: 'readsOnly',
+  }),
+  /** Gives up on those that had failed by `until`, or takes that back. Responds with how many have changed. */
+  dismissFailures: operation({
+    access: sending,
+    args: v.object({ ...selection, until: localTime, isDismissed: v.boolean() }),
+    value: typed<number>(),
+    audit: {
+      entry: ({ isDismissed, filter: { stream: ofStream, consumer: ofConsumer } }) => ({
+        kind: isDismissed ? 'failuresDismiss' : 'failuresReopen',
+        ...(ofConsumer === null ? ofStream !== null && { stream: ofStream } : { consumer: ofConsumer }),
+      }),
+      end: (messages) => ({ tally: { messages } }),
+    },
+    tenant: { rate: 'changes' },
+  }),
+  /** Without limits, it stops copying. The copies stay. */
+  keepFailures: operation({
+    access: sending,
+    args: limited(
+      v.object({
+        stream,
+        limits: v.nullable(shape<KeepLimits>({ maxAge: count, maxBytes: positive })),
+      }),
+      mayKeepFailures,
+    ),
+    value: typed<KeepOutcome>(),
+    audit: {
+      entry: ({ stream: kept, limits }) => ({ kind: limits ? 'failuresKeep' : 'failuresKeepEnd', stream: kept }),
+      end: ({ kind }) => (kind === 'done' ? {} : { outcome: failed(kind) }),
+    },
+    tenant: { rate: 'changes' },
+  }),
+  /** Reads for a moment. Asked again with the same draft, it goes on reading, or counts the plan anew. */
+  planResend: operation({
+    access: reading,
+    args: shape<ResendRequest>(request),
+    value: typed<ResendPlanning>(),
+    audit: 'readsOnly',
+  }),
+  /** Responds with the run's id. The run has an audit entry for each stream that its messages come from. */
+  startResend: operation({
+    access: sending,
+    args: limited(v.object({ ...request, basis: id }), maySendAgain),
+    value: typed<Result<string, ResendTrouble>>(),
+    audit: 'actions',
+    tenant: { rate: 'runs' },
+  }),
+};

@@ -1,0 +1,30 @@
+import type { ConsumerKey } from '../base/ids';
+import { fingerprint } from '../../lib/fingerprint';
+import type { Ways } from './choose-way';
+import type { ResendPlan } from './resend';
+import type { PublishRoute } from './routing';
+
+type Promised = Pick<ResendPlan, 'messages' | 'publishing' | 'direct' | 'mayRepeat'>;
+
+/** Changes with whatever a person would want to confirm anew, but not with the stream's own traffic. */
+export function basisOf({ messages, publishing, direct, mayRepeat }: Promised): string {
+  const published = publishing.map((one) => ({ ...one, displaces: one.displaces > 0 }));
+  return fingerprint(JSON.stringify([messages, mayRepeat, published, direct.filter(isOffered)]));
+}
+
+/** Whether the plan has named everyone who would now get a message that is published on this route. */
+export function isAgreed({ publishing }: Promised, { destination, receivers }: PublishRoute, ways: Ways): boolean {
+  const planned = publishing.find(({ stream }) => stream === destination.stream);
+  const named = (key: ConsumerKey) => planned?.receivers.find(({ consumer }) => consumer === key);
+  return (
+    planned !== undefined &&
+    (planned.isRepublished || destination.config.republish === null) &&
+    destination.copiedTo.every((stream) => planned.copiedTo.includes(stream)) &&
+    receivers.every(({ key }) => named(key) !== undefined) &&
+    ways.bystanders.every(({ key }) => (named(key)?.duplicates ?? 0) > 0)
+  );
+}
+
+export function isOffered({ offer }: ResendPlan['direct'][number]): boolean {
+  return offer.kind === 'offered';
+}

@@ -1,0 +1,69 @@
+import { compare } from '../base/count';
+import type { AccountId, StreamKey } from '../base/ids';
+import type { LocalMs } from '../base/time';
+import type { ClusterModel, StreamModel } from '../cluster/model/cluster-model';
+import { keepStreamOf } from './keep-stream';
+import type { FailureLedger } from './ledger';
+import { hasExpired } from './retention';
+import type { FailedMessage, SentAttempt } from './tracked-message';
+
+/** The stream's leader stamps a message, and the consumer's leader its failure (ms). */
+export const maxClockSkew = 5000;
+
+/** From when on no advisory of the account can have been missed. `null`: they do not arrive. */
+export type ListeningSince = (account: AccountId) => LocalMs | null;
+
+/** Notes what the polls show of failed messages: that a stream no longer has one, or that its copy was processed. */
+export function followModel(ledger: FailureLedger, model: ClusterModel, listeningSince: ListeningSince): void {
+  const keepStreams = new Map<StreamKey, StreamModel | undefined>();
+  const keepOf = (stream: StreamKey) => {
+    if (!keepStreams.has(stream)) keepStreams.set(stream, model.streams.get(keepStreamOf(stream)));
+    return keepStreams.get(stream);
+  };
+  for (const failure of ledger.failures) {
+    const { stream, sequence, time, kept, attempt } = failure;
+    const source = model.streams.get(stream);
+    const isReplaced = (source?.created ?? 0) > (time ?? Infinity) + maxClockSkew;
+    if (!failure.isRemoved && (isReplaced || startsAfter(source, sequence)))
+      ledger.change(failure, { isRemoved: true });
+    if (kept !== null && startsAfter(keepOf(stream), kept)) ledger.change(failure, { kept: null, isMissed: true });
+    if (attempt?.outcome === 'stored') {
+      const outcome = outcomeOfCopy(model, failure, attempt, listeningSince(failure.account));
+      if (outcome !== 'stored') ledger.change(failure, { attempt: { ...attempt, outcome } });
+    }
+    if (hasExpired(failure, model.now)) ledger.drop(failure);
+  }
+}
+
+/** A stream of the same name would use the same sequences for other messages. Only what is kept elsewhere stays listed. */
+export function forgetStream(ledger: FailureLedger, deleted: StreamKey): void {
+  for (const failure of ledger.failures) {
+    if (failure.stream !== deleted) {
+      if (failure.kept !== null && keepStreamOf(failure.stream) === deleted) ledger.change(failure, { kept: null });
+    } else if (failure.kept === null) ledger.drop(failure);
+    else ledger.change(failure, { isRemoved: true });
+  }
+}
+
+function startsAfter(stream: StreamModel | undefined, sequence: FailedMessage['sequence']): boolean {
+  const state = stream?.group.leadership.kind === 'led' ? stream.state : null;
+  return state !== null && compare(state.firstSeq, sequence) > 0;
+}
+
+/**
+ * A consumer's ack floor also passes a message that fails, and one that its stream has removed. So the floor proves
+ * that the copy was processed only if no advisory about it can have been missed, and no limit can have removed it.
+ */
+function outcomeOfCopy(
+  model: ClusterModel,
+  { consumer: key, stream }: FailedMessage,
+  { copy, at }: SentAttempt,
+  listeningSince: LocalMs | null,
+): SentAttempt['outcome'] {
+  const [consumer, source] = [model.consumers.get(key), model.streams.get(stream)];
+  if (copy === null || consumer === undefined || compare(consumer.ackFloor.streamSeq, copy) < 0) return 'stored';
+  const isAnother = (consumer.created ?? 0) + (source?.clockShift ?? 0) > at + maxClockSkew;
+  const mayHaveExpired = source?.config?.retention === 'limits' && startsAfter(source, copy);
+  const wasListening = listeningSince !== null && listeningSince <= at;
+  return wasListening && !isAnother && !mayHaveExpired ? 'processed' : 'unconfirmed';
+}

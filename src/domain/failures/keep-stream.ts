@@ -1,0 +1,105 @@
+import { fingerprint } from '../../lib/fingerprint';
+import type { StreamMessage } from '../account/queries/messages';
+import type { HeaderLines } from '../account/queries/publish';
+import type { Outcome } from '../actions/commands/command';
+import type { Count } from '../base/count';
+import { consumerPlace, streamKey, streamName, streamPlace, type StreamKey } from '../base/ids';
+import { maxNameBytes, utf8Bytes } from '../base/subjects';
+import type { DurationNs } from '../base/time';
+import { isAtLeast } from '../base/version';
+import type { ClusterModel, StreamModel } from '../cluster/model/cluster-model';
+import { streamConfig, type StreamConfig } from '../config/stream/fields';
+import { carriedHeaders, headerValue } from './copy-headers';
+import type { FailedMessage, TrackedMessage } from './tracked-message';
+
+/** The bounds of the stream that keeps copies. At either of them, its oldest copies go. */
+export interface KeepLimits {
+  readonly maxAge: DurationNs;
+  readonly maxBytes: number;
+}
+
+/** How the request to keep a stream's failed messages, or to stop that, has ended. */
+export type KeepOutcome =
+  /** `nameTaken`: a stream that is not for the copies has their stream's name. */
+  { readonly kind: 'done' | 'nameTaken' | 'notSaved' } | { readonly kind: 'notCreated'; readonly outcome: Outcome };
+
+/** The stream of the same account that keeps copies of this stream's failed messages. */
+export function keepStreamOf(stream: StreamKey): StreamKey {
+  const { domain, account, name } = streamPlace(stream);
+  const whole = `FAILED_${name}`;
+  return streamKey(
+    domain,
+    account,
+    streamName(utf8Bytes(whole) > maxNameBytes ? `FAILED_${fingerprint(name)}` : whole),
+  );
+}
+
+/** Subjects cross leaf node connections, so the domain keeps streams of the same name apart. */
+export function keepPrefixOf(stream: StreamKey): string {
+  const { domain, name } = streamPlace(stream);
+  return `${domain === '' ? 'conclave' : `conclave-${domain}`}.failed.${name}`;
+}
+
+/** It takes the prefix off again, so that each copy is stored, and delivered, under the subject of its original. */
+export function keepStreamConfig(source: StreamModel, limits: KeepLimits): StreamConfig {
+  const subject = `${keepPrefixOf(source.key)}.>`;
+  const tags = source.config?.placementTags ?? [];
+  const cluster = source.config?.placementCluster ?? '';
+  return streamConfig({
+    ...limits,
+    name: streamPlace(keepStreamOf(source.key)).name,
+    description: `Copies of the failed messages of ${source.name}, made by Conclave`,
+    subjects: [subject],
+    subjectTransform: { source: subject, destination: '>' },
+    replicas: source.configuredReplicas ?? 1,
+    // Rules about where an account's data may be stored apply to its copies too.
+    ...((tags.length > 0 || cluster !== '') && { placement: { cluster, tags, preferred: '' } }),
+  });
+}
+
+/** Whether a stream of that name is set up to take the copies, or is somebody else's. */
+export function isKeepStreamFor(source: StreamKey, { config }: StreamModel): boolean {
+  return config?.subjects.includes(`${keepPrefixOf(source)}.>`) === true;
+}
+
+const sequenceHeader = 'Conclave-Sequence';
+
+export function keptHeaders(failure: FailedMessage, original: Omit<StreamMessage, 'opened'>): HeaderLines {
+  const { stream, consumer, sequence, event, deliveries, why } = failure;
+  return [
+    ...carriedHeaders(original),
+    ['Conclave-Stream', streamPlace(stream).name],
+    ['Conclave-Consumer', consumerPlace(consumer).name],
+    [sequenceHeader, String(sequence)],
+    ['Conclave-Stored', original.timeText],
+    ['Conclave-Failure', event === 'maxDeliveries' ? 'max_deliver' : 'terminated'],
+    ...(deliveries === null ? [] : [['Conclave-Deliveries', String(deliveries)] as const]),
+    ...(why === null ? [] : [['Conclave-Reason', why.replace(/[\r\n]+/g, ' ')] as const]),
+  ];
+}
+
+/** A stream of copies that was created again has other messages under the same sequences. */
+export function isKeptCopyOf({ sequence, earlier }: TrackedMessage, copy: Pick<StreamMessage, 'headers'>): boolean {
+  const stated = headerValue(copy, sequenceHeader);
+  return [sequence, ...earlier].some((one) => String(one) === stated);
+}
+
+/** Where a message can be read. Its kept copy comes first, because the original may go at any time. */
+export function placeOfContents(message: TrackedMessage): { readonly stream: StreamKey; readonly seq: Count } {
+  const { stream, sequence, kept } = message;
+  return kept === null ? { stream, seq: sequence } : { stream: keepStreamOf(stream), seq: kept };
+}
+
+/**
+ * Whether the servers remove this stream's messages soon after they reach `max_deliver`. Replicated interest streams do
+ * so in every version, and replicated work queues before 2.12.5.
+ * https://github.com/nats-io/nats-server/pull/7845
+ */
+export function losesFailedMessages({ config, replicas }: StreamModel, servers: ClusterModel['servers']): boolean {
+  if (config === null || config.replicas < 2 || config.retention === 'limits') return false;
+  const isMended = ({ server }: StreamModel['replicas'][number]) =>
+    isAtLeast((server && servers.get(server)?.version) ?? null, workQueuesMendedIn);
+  return config.retention === 'interest' || !replicas.every(isMended);
+}
+
+const workQueuesMendedIn = { major: 2, minor: 12, patch: 5, pre: '' };

@@ -1,0 +1,77 @@
+import { subjectRefusal } from '../account/queries/publish-subject';
+import { bucketOf } from '../base/bucket-names';
+import type { Count } from '../base/count';
+import type { ConsumerKey, StreamKey } from '../base/ids';
+import { intersectionOf, isSubset } from '../base/subjects';
+import { isSystemMade } from '../base/system-streams';
+import type { ConsumerConfig } from '../config/consumer/fields';
+import { applyTransform } from '../config/schema/apply-transform';
+import type { StreamConfig } from '../config/stream/fields';
+import type { StoredData } from '../config/stream/stored-data';
+import type { SkipReason } from './tracked-message';
+
+/** A stream that messages may be published to, as its leader and those of its consumers have just reported it. */
+export interface Destination {
+  readonly stream: StreamKey;
+  readonly config: StreamConfig;
+  readonly stored: StoredData;
+  readonly consumers: readonly DestinationConsumer[];
+  /** Its mirrors, and the streams that have it as a source. */
+  readonly copiedTo: readonly StreamKey[];
+}
+
+export interface DestinationConsumer {
+  readonly key: ConsumerKey;
+  readonly config: ConsumerConfig;
+  readonly filters: readonly string[];
+  readonly ackFloor: Count;
+  readonly isPaused: boolean;
+}
+
+/** What would become of a message that is published to one subject. */
+export interface PublishRoute {
+  readonly destination: Destination;
+  /** `null`: the stream would store it. */
+  readonly obstacle: SkipReason | null;
+  /** The consumers whose filters match the subject under which it would be stored. */
+  readonly receivers: readonly DestinationConsumer[];
+}
+
+/** Returns a function that finds the route of a subject. Subjects with the same route share one object. */
+export function routerFor(destination: Destination): (subject: string) => PublishRoute {
+  const routes = new Map<string, PublishRoute>();
+  return (subject) => {
+    const obstacle = obstacleOf(destination, subject);
+    const storedAs = obstacle === null ? storedSubject(destination.config, subject) : subject;
+    const takes = destination.consumers.map(({ filters }) => filters.some((filter) => isSubset(storedAs, filter)));
+    const key = `${obstacle ?? ''} ${takes.map(Number).join('')}`;
+    const route = routes.get(key) ?? {
+      destination,
+      obstacle,
+      receivers: destination.consumers.filter((_, index) => takes[index]),
+    };
+    routes.set(key, route);
+    return route;
+  };
+}
+
+function obstacleOf({ stream, config }: Destination, subject: string): SkipReason | null {
+  // An old value would replace the current one.
+  if (bucketOf(config.name) !== null) return 'bucket';
+  const refusal = subjectRefusal(config.subjects, subject);
+  if (refusal === 'serverSubject' || isSystemMade(stream)) return 'serverSubject';
+  if (refusal !== null) return 'notListened';
+  if (config.sealed) return 'sealed';
+  return config.noAck ? 'noAck' : null;
+}
+
+function storedSubject({ subjectTransform: transform }: StreamConfig, subject: string): string {
+  if (transform === null || transform.destination === '') return subject;
+  const source = transform.source === '' ? '>' : transform.source;
+  return intersectionOf(subject, source) === null ? subject : applyTransform(subject, source, transform.destination);
+}
+
+/** Whether what the stream stores also goes to other streams, or to other subjects. */
+export function passesOn({ copiedTo, config }: Destination): boolean {
+  return copiedTo.length > 0 || config.republish !== null;
+}

@@ -1,0 +1,31 @@
+import type { FailureHost } from '../../../commands/deps';
+import { allOpenConnections } from '../../../domain/cluster/model/client-list';
+import { phaseOfRun } from '../../../domain/runs/run';
+import type { ModuleContext } from '../../session/module';
+import { ActivityModule } from '../activity/module';
+import { BalancesModule } from '../balances/module';
+import { RunsModule } from '../runs/module';
+import { maxActiveRuns } from '../steps/module';
+import { UsageModule } from '../usage/module';
+
+/** What the commands need from the session's other modules to work on failed messages. */
+export function failureHost({ modules, onChange, onError }: ModuleContext, isRestored: () => boolean): FailureHost {
+  const runs = modules.get(RunsModule);
+  return {
+    ledger: modules.get(ActivityModule).failures,
+    isRestored,
+    copiesOf: (stream, model) => {
+      const links = modules.get(BalancesModule).book.copies.of(stream, model);
+      return [...new Set(links.filter(({ upstream }) => upstream === stream).map((link) => link.stream))];
+    },
+    subscribersOf: async (account, subject) => {
+      const listed = await modules.get(UsageModule).finder.clients({ ...allOpenConnections, account, subject });
+      return listed.ok && !listed.value.isCut ? listed.value.clients : null;
+    },
+    runs: () => runs.rows,
+    hasRoomFor: (head) => runs.siblingsOf(head).filter((run) => phaseOfRun(run) === 'active').length < maxActiveRuns,
+    listRun: (head, driver, id) => void runs.add(head, driver, id),
+    onChange,
+    onError,
+  };
+}
