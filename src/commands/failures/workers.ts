@@ -12,7 +12,7 @@ import type { Unsubscribe } from '../../transport/transport';
 import type { FailureHost, PipelineDeps } from '../deps';
 
 /** The client libraries with which direct delivery has been tried, by the names that they give the server. */
-const provenLibraries: readonly string[] = ['go', 'nats.js'];
+const provenLibraries: readonly string[] = ['go', 'nats.js', 'nats.ws'];
 /** So many pulls in a row, each with an inbox of its own, show that no worker keeps one. */
 const maxSingleUseInboxes = 3;
 const maxInboxes = 200;

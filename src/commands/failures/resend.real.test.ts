@@ -1,0 +1,171 @@
+import { headers, type JsMsg } from 'nats.ws';
+import { beforeAll, expect, it } from 'vitest';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { consumerKey, consumerName } from '../../domain/base/ids';
+import type { ReplayTarget } from '../../domain/failures/resend';
+import type { RunState } from '../../domain/runs/run';
+import type { TestPage } from '../../testing/engine/test-page';
+import { appStream, writingWorld } from '../../testing/engine/writing-world';
+import { retryingPublishOptions } from '../../testing/new-stream';
+import { failuresOf, isOfferKnown, resendSteps, type CallOperation } from '../../testing/resend/resend-steps';
+import { createCommands } from '../create-commands';
+
+describeLines('2.11')('sending failed messages again on nats-server %s', (line) => {
+  const world = writingWorld(line, createCommands);
+  let page: TestPage;
+  const call: CallOperation = async (op, args) => {
+    const answer = await page.call(op, args);
+    if (!answer.ok) throw new Error(JSON.stringify(answer.error));
+    return answer.value;
+  };
+  const { list, listed, plan } = resendSteps(call);
+  const streams = ['ONE', 'QUEUE', 'TWO', 'DIRECT', 'AGAIN', 'PAUSE', 'DEAD', 'TARGET'];
+
+  beforeAll(async () => {
+    for (const name of streams) await world.create(name, { retention: name === 'QUEUE' ? 'workqueue' : 'limits' });
+    ({ page } = await world.open('TARGET'));
+    await page.watch('streams').until((rows) => streams.every((one) => rows.some(({ name }) => name === one)), 'all');
+    const isHeard = page.watch('advisoryCoverage');
+    await isHeard.until((rows) => rows.some(({ account, state }) => account === 'APP' && state === 'received'), 'APP');
+  });
+
+  /** A worker that rejects the bodies which begin with `bad`, until it is mended. */
+  async function startWorker(stream: string, name: string, isMended = false) {
+    const config = { durable_name: name, ack_policy: 'explicit', max_deliver: 1 };
+    await world.api(`CONSUMER.DURABLE.CREATE.${stream}.${name}`, { stream_name: stream, config });
+    const consumer = await waitFor(() => world.outside().jetstream().consumers.get(stream, name), { what: name });
+    const worker = { key: consumerKey(appStream(stream), consumerName(name)), isMended, done: [] as JsMsg[] };
+    const callback = (message: JsMsg) => {
+      if (!worker.isMended && message.string().startsWith('bad')) return message.nak();
+      worker.done.push(message);
+      return message.ack();
+    };
+    await consumer.consume({ callback, expires: 1000 });
+    return worker;
+  }
+  const bodiesOf = ({ done }: { readonly done: readonly JsMsg[] }) => done.map((one) => one.string()).sort();
+
+  async function publish(stream: string, bodies: readonly string[], lines: Readonly<Record<string, string>> = {}) {
+    for (const body of bodies) {
+      const options = { ...retryingPublishOptions, msgID: body, headers: headers() };
+      for (const [name, value] of Object.entries(lines)) options.headers.set(name, value);
+      await world.outside().jetstream().publish(`${stream}.x`, body, options);
+    }
+  }
+
+  /** Returns the worker, mended, once the bad ones of these messages are listed. */
+  async function fail(stream: string, bodies = ['bad 1', 'good', 'bad 2']) {
+    const worker = await startWorker(stream, 'A');
+    await publish(stream, bodies, { 'X-Trace': 'kept' });
+    await listed({ consumer: worker.key }, { waiting: bodies.filter((body) => body.startsWith('bad')).length });
+    worker.isMended = true;
+    return worker;
+  }
+
+  const reaches = (run: string, state: RunState) =>
+    page.watch('runs').until((rows) => rows.some((row) => row.id === run && row.state === state), state);
+
+  it('publishes anew for the only consumer, with the headers and without the id of the original', async () => {
+    const worker = await fail('ONE');
+    const planned = await plan(failuresOf({ consumer: worker.key }));
+    expect(planned).toMatchObject({ messages: 2, direct: [], removable: 0, skipped: {} });
+    expect(planned.publishing[0]?.receivers).toEqual([{ consumer: worker.key, messages: 2, duplicates: 0 }]);
+
+    await reaches(await planned.start(), 'done');
+    await listed({ consumer: worker.key }, { processed: 2, waiting: 0 });
+    expect(bodiesOf(worker)).toEqual(['bad 1', 'bad 2', 'good']);
+    const copy = worker.done[1]?.headers;
+    const values = ['X-Trace', 'Conclave-Original-Id', 'Conclave-Sequence'].map((name) => copy?.get(name));
+    expect(values).toEqual(['kept', 'bad 1', '1']);
+    expect((await plan(failuresOf({ consumer: worker.key }))).messages).toBe(0);
+  });
+
+  it('removes the originals from a work queue', async () => {
+    const worker = await fail('QUEUE');
+    const planned = await plan(failuresOf({ consumer: worker.key }), { removesOriginals: true });
+    expect(planned).toMatchObject({ messages: 2, removable: 2 });
+
+    await reaches(await planned.start(), 'done');
+    await listed({ consumer: worker.key }, { processed: 2 });
+    expect(bodiesOf(worker)).toEqual(['bad 1', 'bad 2', 'good']);
+    await expect.poll(() => world.messagesIn('QUEUE')).toBe(0);
+  });
+
+  it('names a consumer that would get duplicates, and does not start on a plan that did not', async () => {
+    const worker = await fail('TWO');
+    const early = await plan(failuresOf({ consumer: worker.key }));
+    const other = await startWorker('TWO', 'B', true);
+    const planned = await plan(failuresOf({ consumer: worker.key }), {}, ({ direct }) => direct.length > 0);
+    expect(planned.publishing[0]?.receivers).toContainEqual({ consumer: other.key, messages: 2, duplicates: 2 });
+    const refusal = async () => (await early.tryStart()) as object;
+    await expect.poll(refusal).toEqual({ ok: false, error: { kind: 'planChanged' } });
+
+    await planned.start();
+    await expect.poll(() => bodiesOf(other)).toEqual(['bad 1', 'bad 1', 'bad 2', 'bad 2', 'good']);
+  });
+
+  it('delivers directly to the failed consumer alone, and leaves nothing behind', async () => {
+    const other = await startWorker('DIRECT', 'B', true);
+    const worker = await fail('DIRECT');
+    const planned = await plan(failuresOf({ consumer: worker.key }), { isDirect: true }, isOfferKnown);
+    expect(planned).toMatchObject({ publishing: [], direct: [{ messages: 2, offer: { kind: 'offered' } }] });
+
+    await reaches(await planned.start(), 'done');
+    await listed({ consumer: worker.key }, { processed: 2 });
+    expect(worker.done.map(({ seq }) => seq).sort((a, b) => a - b)).toEqual([1, 2, 3]);
+    expect(bodiesOf(other)).toEqual(['bad 1', 'bad 2', 'good']);
+    const state = async () => (await world.manager().streams.info('DIRECT')).state;
+    await expect.poll(state).toMatchObject({ messages: 3, consumer_count: 2 });
+  });
+
+  it('lists a message whose copy fails as the same message', async () => {
+    const worker = await fail('AGAIN', ['bad']);
+    worker.isMended = false;
+    await reaches(await (await plan(failuresOf({ consumer: worker.key }))).start(), 'done');
+    const { rows } = await listed({ consumer: worker.key }, { failedAgain: 1 });
+    expect(rows).toMatchObject([{ sequence: 2, earlier: [1] }]);
+
+    worker.isMended = true;
+    await (await plan(failuresOf({ consumer: worker.key }))).start();
+    await listed({ consumer: worker.key }, { processed: 1, failedAgain: 0 });
+    expect(worker.done.map((one) => one.headers?.get('Conclave-Sequence'))).toEqual(['1']);
+  });
+
+  it('sends each message once if the run is paused and resumed', async () => {
+    const bodies = Array.from({ length: 30 }, (_, index) => `bad ${index}`).sort();
+    const worker = await fail('PAUSE', bodies);
+    const id = await (await plan(failuresOf({ consumer: worker.key }), { rate: 1 })).start();
+    await expect.poll(() => worker.done.length).toBeGreaterThan(0);
+    expect(await call('controlRun', { id, kind: 'resend', control: 'pause' })).toBe(true);
+    await reaches(id, 'paused');
+    expect((await list({ run: id })).queued).toBeGreaterThan(0);
+
+    expect(await (await plan({ kind: 'rest', run: id })).start()).toBe(id);
+    expect((await reaches(id, 'done')).find((row) => row.id === id)?.progress).toEqual({ done: 30, of: 30 });
+    await listed({ run: id }, { processed: 30 });
+    expect(bodiesOf(worker)).toEqual(bodies);
+  });
+
+  it('replays a range to its own subjects, to another, or to the one in a header', async () => {
+    await publish('DEAD', ['one', 'two'], { 'X-Subject': 'TARGET.named' });
+    await publish('DEAD', ['nameless']);
+    await publish('DEAD', ['astray'], { 'X-Subject': 'nowhere' });
+    const worker = await startWorker('TARGET', 'A');
+    const replay = async (target: ReplayTarget, only: readonly number[] | null = null) => {
+      const source = { kind: 'replay', stream: appStream('DEAD'), from: 1, to: 4, filter: '', only, target } as const;
+      const planned = await plan(source);
+      await reaches(await planned.start(), 'done');
+      return planned;
+    };
+
+    const byHeader = await replay({ kind: 'header', name: 'x-subject' });
+    expect(byHeader).toMatchObject({ messages: 2, skipped: { noSubject: 1, notListened: 1 } });
+    await replay({ kind: 'subject', subject: 'TARGET.other' }, [3]);
+    await expect
+      .poll(() => worker.done.map((one) => `${one.subject} ${one.string()}`))
+      .toEqual(['TARGET.named one', 'TARGET.named two', 'TARGET.other nameless']);
+    await replay({ kind: 'original' });
+    expect(await world.messagesIn('DEAD')).toBe(8);
+  });
+});
