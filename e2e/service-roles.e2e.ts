@@ -215,6 +215,8 @@ for (const role of tableRoles.slice(2)) {
       'objectDelete',
       'backup',
       'backupDownload',
+      'failuresDismiss',
+      'failuresKeepEnd',
       ...(role === 'administrator' ? ['accountSignIn', 'accountSignOut'] : []),
     ];
     await expect.poll(() => doneBy(person)).toEqual(expect.arrayContaining(recorded));

@@ -6,7 +6,9 @@ import type { Outcome } from '../src/domain/actions/commands/command';
 import { allOpenConnections, type ClientList } from '../src/domain/cluster/model/client-list';
 import type { StreamModel } from '../src/domain/cluster/model/cluster-model';
 import { trendKinds } from '../src/domain/cluster/trends/trend';
+import type { FailureListing } from '../src/domain/failures/listing';
 import { plainJson } from '../src/lib/plain-json';
+import { failureQuery } from '../src/testing/engine/failing';
 import { goTo, waitForOverview } from './support/console';
 import { exportJson } from './support/export';
 import type { Targets, Visitor } from './support/operations';
@@ -35,7 +37,7 @@ let world: TwoAccounts;
 let witness: Visitor;
 /** Both are for a person of the same name, with all that a tenant can have. */
 let pages: Record<Side['mark'], Visitor>;
-const told: readonly TopicName[] = ['streams', 'consumers', 'incidents', 'activity', 'audit', 'failedMessages'];
+const told: readonly TopicName[] = ['streams', 'consumers', 'incidents', 'activity', 'audit'];
 
 test.describe.configure({ mode: 'serial' });
 
@@ -82,7 +84,7 @@ test('each tenant is told of its own assets, clients, findings and actions, and 
   for (const [{ account, mark, login }, other] of pairs) {
     const page = pages[mark];
     const stream = keyIn(account, 'shared');
-    for (const topic of ['failedMessages', 'lagHistory', 'activity'] as const) await page.watch(topic, { stream });
+    for (const topic of ['lagHistory', 'activity'] as const) await page.watch(topic, { stream });
     for (const { account: named } of [{ account }, other]) {
       const ids = { cluster: '', server: 'n1', account: named, stream: keyIn(named, 'shared') };
       for (const kind of trendKinds) {
@@ -109,6 +111,13 @@ test('each tenant is told of its own assets, clients, findings and actions, and 
       const shown = () => plainJson(page.rows(topic)).toLowerCase();
       await expect.poll(shown, { message: topic, timeout: 60_000 }).toContain(mark);
     }
+    const failures = (visitor: Visitor) => visitor.value<FailureListing>('listFailures', failureQuery({}));
+    await expect.poll(async () => (await failures(witness)).total).toBe(2);
+    const { rows } = await failures(page);
+    expect(rows).toMatchObject([{ id: 1, why: `${mark}reason` }]);
+    expect(await page.value('previewFailures', rows)).toMatchObject({
+      previews: [{ subject: `shared.${mark}subject` }],
+    });
     // The same requests of the whole cluster's page are running, and must not be shared with a tenant's.
     const repeated = (visitor: Visitor) =>
       Promise.all([visitor.request('accounts', null, 1000), visitor.request('clients', allOpenConnections, 1000)]);

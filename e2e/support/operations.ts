@@ -1,6 +1,7 @@
 import { inspect } from 'node:util';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import type { Operation, OpName, TopicName } from '../../src/contract/contract';
+import { allFailures } from '../../src/domain/failures/listing';
 import { Codec } from '../../src/engine/codec';
 import { isRecord } from '../../src/lib/is-record';
 import { ask, openSocket, type RequestHeaders } from './service-client';
@@ -87,7 +88,7 @@ export async function backUp(page: Visitor, stream: string): Promise<string> {
 type Attempts = Readonly<Record<Exclude<Operation, `watch:${string}`>, () => Promise<Answer>>>;
 
 export async function attemptWatch(page: Visitor, topic: TopicName, { stream }: Targets): Promise<Answer> {
-  const isOfStream = topic === 'raftLog' || topic === 'failedMessages' || topic === 'consumers';
+  const isOfStream = topic === 'raftLog' || topic === 'consumers';
   const first = await page.watch(
     topic,
     isOfStream ? { stream } : { trend: { kind: 'cluster', id: '', range: 'minutes' } },
@@ -144,6 +145,9 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
   const credentials = { kind: 'password', user: login.user, password: login.password };
   const settings = { accountPrefix: '{account}.$JS.API', audit: null, readOnly: true };
   const list = { filter: '>', under: '', search: '', sort: 'name', offset: 0, limit: 10, notBefore: 0, wanted: 1 };
+  const filter = { ...allFailures, stream };
+  const choices = { isDirect: false, removesOriginals: false, rate: null };
+  const resend = { draft: 'draft', source: { kind: 'failures', filter, only: [] }, choices };
   return {
     refresh: request('refresh'),
     raiseEchoLimit: request('raiseEchoLimit', false, 'null'),
@@ -153,6 +157,14 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     mappings: request('mappings', { account }, account),
     accounts: request('accounts', null, account),
     'query:consumerDetail': query('consumerDetail', { consumer }),
+    listFailures: request('listFailures', { filter, groupBy: null, offset: 0 }, 'total'),
+    previewFailures: request('previewFailures', [{ account, id: 1 }], 'problem: null'),
+    dismissFailures: request('dismissFailures', { filter, only: null, until: 0, isDismissed: true }, '0'),
+    keepFailures: request('keepFailures', { stream, limits: null }, 'done'),
+    planResend: request('planResend', resend, "kind: 'ready'"),
+    // No plan has this basis, so the refusal is the run's own and not the role's.
+    startResend: async () =>
+      (await request('startResend', { ...resend, basis: 'never' })()).replace(/.*planChanged.*/, 'allowed'),
     listClusters: route('GET', '/clusters'),
     webhookStatus: route('GET', '/webhook'),
     // It is for programs, and asks for a token instead of a role.

@@ -113,6 +113,11 @@ const attemptedAs: Answers = {
   controlRun: 'action:streamDelete',
   'query:startJob': 'job:keys',
 };
+/** The manual says in words that these need the rights of other rows too. */
+const alsoNeeded: Readonly<Record<string, readonly string[]>> = {
+  startResend: ['query:message'],
+  keepFailures: ['query:message', 'action:streamCreate'],
+};
 const notForFrames = ['listClusters', 'manageWalls', 'issueFrameTokens'];
 
 export function manualAnswers(rights: Rights, way: 'frame' | 'person'): Answers {
@@ -127,7 +132,8 @@ export function manualAnswers(rights: Rights, way: 'frame' | 'person'): Answers 
     const row = rows.get(attemptedAs[name] ?? name)!;
     if (name === 'metrics') return way === 'person' && manualAllows(rights, row) ? 'allowed' : 'needs viewer';
     if (way === 'frame' && notForFrames.includes(name)) return 'A frame token cannot be used for this.';
-    if (manualAllows(rights, row)) return 'allowed';
+    const hasTheRest = (alsoNeeded[name] ?? []).every((other) => manualAllows(rights, rows.get(other)!));
+    if (manualAllows(rights, row)) return hasTheRest ? 'allowed' : 'notAvailable';
     // A viewer is refused before it is known which action it asks for.
     const first = name.startsWith('action:') && rights.role === 'viewer' ? rows.get('runCommand')! : row;
     const needed = roles.find((role) => manualAllows({ ...rights, role }, first));
@@ -139,7 +145,7 @@ export function manualAnswers(rights: Rights, way: 'frame' | 'person'): Answers 
 /** Whether a row's attempt names the targets' account. The others are the same for any targets. */
 export function namesAccount(row: string): boolean {
   if (['query:readBackup', 'query:readJob', 'query:stopJob'].includes(row)) return false;
-  return /^(query:|action:|job:|(plan|run)Command$|startBulk$|verifyReplicas$|clients$|issueFrameTokens$|watch:(consumers|failedMessages|raftLog)$)/.test(
+  return /^(query:|action:|job:|(plan|run)Command$|\w+(Failures|Resend)$|startBulk$|verifyReplicas$|clients$|issueFrameTokens$|watch:(consumers|raftLog)$)/.test(
     row,
   );
 }

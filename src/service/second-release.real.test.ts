@@ -2,6 +2,7 @@ import { cpSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { afterAll, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
+import { failureQuery } from '../testing/engine/failing';
 import { clusterWith } from '../testing/released';
 import {
   bodiesExcept,
@@ -68,7 +69,8 @@ describe('the state folder of the second release', { timeout: 120_000 }, () => {
       page.watch('activity'),
       ...historyItems('activity').map((row) => ({ ...row, id: expect.any(String) as unknown })),
     );
-    await expectRows(page.watch('failedMessages', { stream: orders }), ...historyItems('failed'));
+    const rows = historyItems('failed').map((row) => ({ ...row, sequence: 2 }));
+    await expect.poll(() => page.request('listFailures', failureQuery({}))).toMatchObject({ value: { rows } });
     await expectRows(page.watch('evacuation'), {
       server: 'n1',
       state: { kind: 'paused' },

@@ -28,7 +28,10 @@ const accountChannels: readonly AccountChannel[] = ['requests', 'streams', 'cons
 /** What one channel may bring in a window (ms), from all accounts together. */
 export const floodLimit = { window: 10_000 satisfies DurationMs, events: 3000, bytes: 8 * 1024 * 1024 } as const;
 
-/** An outage fails very many messages at once, and each of them matters. So these may come in a burst, but not for long. */
+/**
+ * An outage fails very many messages at once, and each of them matters. So these may come in a burst. An account
+ * that is paused for one has only the usual limit, by itself, until this window has passed once more.
+ */
 export const failureFloodLimit = {
   window: 600_000 satisfies DurationMs,
   events: 300_000,
@@ -69,7 +72,9 @@ interface Meter {
 export class ClientEventListener {
   readonly #deps: ListenerDeps;
   readonly #subscriptions = new Map<string, Tap & { readonly end: Unsubscribe }>();
-  readonly #meters = new Map<EventChannel, Meter>();
+  readonly #meters = new Map<string, Meter>();
+  /** When each account was last paused for its failed messages. */
+  readonly #exhaustedAt = new Map<AccountId, LocalMs>();
   #pauses: readonly { readonly channel: EventChannel; readonly account: AccountId; readonly at: LocalMs }[] = [];
   #accounts: ReadonlyMap<AccountId, NamedAccount> = new Map();
   /** In operator mode, a prefix is an account's friendly name or its public key. */
@@ -144,6 +149,7 @@ export class ClientEventListener {
     if (account !== undefined) this.#deps.onEvent(channel, account, message);
     const loudest = this.#measure(channel, account ?? accountId(prefix), message);
     if (loudest === null) return;
+    if (channel === 'messages') this.#exhaustedAt.set(loudest, message.receivedAt);
     this.#pauses = [...this.#pauses, { channel, account: loudest, at: message.receivedAt }];
     this.#subscribe();
     this.#deps.onFlood(channel, loudest, message.receivedAt);
@@ -151,17 +157,20 @@ export class ClientEventListener {
 
   /** Returns the account to pause if the channel is over its limit. */
   #measure(channel: EventChannel, account: AccountId, { receivedAt, payload }: Reply): AccountId | null {
-    const limit = channel === 'messages' ? failureFloodLimit : floodLimit;
-    const known = this.#meters.get(channel);
+    const sinceExhausted = Math.abs(receivedAt - (this.#exhaustedAt.get(account) ?? -Infinity));
+    const isApart = channel === 'messages' && sinceExhausted < failureFloodLimit.window;
+    const limit = channel === 'messages' && !isApart ? failureFloodLimit : floodLimit;
+    const key = isApart ? `${channel} ${account}` : channel;
+    const known = this.#meters.get(key);
     const isCurrent = known !== undefined && Math.abs(receivedAt - known.since) < limit.window;
     const meter: Meter = isCurrent ? known : { since: receivedAt, events: 0, bytes: 0, shares: new Map() };
-    this.#meters.set(channel, meter);
+    this.#meters.set(key, meter);
     meter.events += 1;
     meter.bytes += payload.length;
     const share = 1 / limit.events + payload.length / limit.bytes;
     meter.shares.set(account, (meter.shares.get(account) ?? 0) + share);
     if (meter.events <= limit.events && meter.bytes <= limit.bytes) return null;
-    this.#meters.delete(channel);
+    this.#meters.delete(key);
     return [...meter.shares].reduce((a, b) => (b[1] > a[1] ? b : a))[0];
   }
 }

@@ -3,7 +3,7 @@ import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type Stre
 import type { LocalMs } from '../base/time';
 import { isRemoval } from '../cluster/diagnosis/work/advisories';
 import { isSettled } from '../cluster/model/failure-state';
-import { surplusOf } from './retention';
+import { surplusConsumersOf, surplusOf } from './retention';
 import {
   failureStateOf,
   isFailure,
@@ -31,7 +31,12 @@ type LedgerChange = Partial<Omit<SavedMessage, keyof TrackedRef | 'stream' | 'co
 interface ConsumerBook extends Pick<FailedMessage, 'account' | 'stream' | 'consumer'> {
   /** By each sequence that a message or a copy of it has had. */
   readonly bySequence: Map<Count, TrackedMessage>;
+  /** The latest reason. Messages that fail for the same one share its text too. */
+  why: string | null;
 }
+
+/** Servers allow 255 bytes for a stream's or a consumer's name, so an advisory with a longer key is from a client. */
+const maxConsumerKeyLength = 1024;
 
 /**
  * All failed messages of a cluster, and the messages of its replays. A message stays the same object while it is
@@ -75,13 +80,19 @@ export class FailureLedger {
     return this.#books.get(consumer)?.bySequence.get(sequence);
   }
 
+  /** Whether this advisory, or a later one about the same message, has been taken. */
+  knows({ consumer, sequence, time }: FailureReport): boolean {
+    const known = this.find(consumer, sequence);
+    return known?.sequence === sequence && (time ?? Infinity) <= (known.time ?? -Infinity);
+  }
+
   /** Takes an advisory. The same one may arrive twice, and from a stream it may arrive long after later ones. */
   report(report: FailureReport): void {
     const { consumer, sequence, ...facts } = report;
+    if (consumer.length > maxConsumerKeyLength || this.knows(report)) return;
     const known = this.find(consumer, sequence);
     if (known === undefined) this.#addFailure(report);
     else if (known.sequence !== sequence) this.#copyFailed(known, report);
-    else if ((report.time ?? Infinity) <= (known.time ?? -Infinity)) return;
     else if (isRemoval(report)) this.change(known, { isRemoved: true });
     // Only another message with the same sequence can fail after this one was removed.
     else if (known.isRemoved) this.#addFailure(report);
@@ -126,13 +137,16 @@ export class FailureLedger {
 
   /** Puts the messages of an earlier run of the service before the failures that this run has seen. */
   restore(earlier: Iterable<SavedMessage>): void {
-    const own = this.failures;
+    const { failures: own, journal } = this;
+    // The journal has the earlier ones already, and must not take the ids of this run's for theirs.
+    this.journal = null;
     for (const message of own) this.drop(message);
     for (const message of earlier) {
       const { attempt } = message;
       const wasOnItsWay = attempt?.outcome === 'sending';
       this.#add(wasOnItsWay ? { ...message, attempt: { ...attempt, outcome: 'inDoubt' } } : message);
     }
+    this.journal = journal;
     for (const { consumer, sequence, event, deliveries, why, at, time } of own)
       this.report({ consumer, sequence, event, deliveries, why, at, time });
   }
@@ -140,7 +154,8 @@ export class FailureLedger {
   #addFailure(report: FailureReport): void {
     const { account, stream } = this.#bookOf(report.consumer);
     this.onFailure(this.#add({ ...untouched, ...report, account, stream, isRemoved: isRemoval(report) }));
-    for (const message of surplusOf(this.#failures)) {
+    const ofConsumers = surplusConsumersOf(this.#books).flatMap(({ bySequence }) => [...new Set(bySequence.values())]);
+    for (const message of ofConsumers.length > 0 ? ofConsumers : surplusOf(this.#failures)) {
       if (!isSettled(message.state)) this.overflow.set(message.account, (this.overflow.get(message.account) ?? 0) + 1);
       this.drop(message);
     }
@@ -169,7 +184,9 @@ export class FailureLedger {
     this.#accounts.set(given.account, ofAccount);
     const id = given.id ?? ofAccount.lastId + 1;
     ofAccount.lastId = Math.max(ofAccount.lastId, id);
-    const message = tracked({ ...given, id }, given.consumer === null ? given : this.#bookOf(given.consumer));
+    const book = given.consumer === null ? null : this.#bookOf(given.consumer);
+    if (book && book.why !== given.why) book.why = given.why;
+    const message = tracked(given, id, book ?? given);
     ofAccount.byId.set(id, message);
     if (isFailure(message)) this.#failures.add(message);
     else this.#replayed.add(message);
@@ -189,7 +206,7 @@ export class FailureLedger {
     const known = this.#books.get(consumer);
     if (known) return known;
     const { stream } = consumerPlace(consumer);
-    const book = { consumer, stream, account: streamPlace(stream).account, bySequence: new Map() };
+    const book = { consumer, stream, account: streamPlace(stream).account, bySequence: new Map(), why: null };
     this.#books.set(consumer, book);
     return book;
   }
@@ -200,16 +217,20 @@ function sequencesOf({ sequence, earlier, attempt }: TrackedMessage): readonly C
 }
 
 /** Every field is written out, because an object that is built by spreading takes several times the memory. */
-function tracked(from: SavedMessage, place: Pick<SavedMessage, 'account' | 'stream' | 'consumer'>): TrackedMessage {
+function tracked(
+  from: Omit<SavedMessage, 'id'>,
+  id: number,
+  shared: Pick<SavedMessage, 'account' | 'stream' | 'consumer' | 'why'>,
+): TrackedMessage {
   return {
-    account: place.account,
-    stream: place.stream,
-    consumer: place.consumer,
-    id: from.id,
+    account: shared.account,
+    stream: shared.stream,
+    consumer: shared.consumer,
+    id,
     sequence: from.sequence,
     event: from.event,
     deliveries: from.deliveries,
-    why: from.why,
+    why: shared.why,
     at: from.at,
     time: from.time,
     earlier: from.earlier.length === 0 ? untouched.earlier : from.earlier,

@@ -60,7 +60,7 @@ export interface FailureQuery {
 }
 
 /** Messages that have the same consumer, subject or reason. */
-export interface FailureGroup {
+export interface FailedMessageGroup {
   /** What narrows a filter to this group. Empty for the messages whose subject is not known. */
   readonly by: Partial<Pick<FailureFilter, 'consumer' | 'subject' | 'reason'>>;
   readonly messages: number;
@@ -86,7 +86,7 @@ export interface FailurePage extends FailureTally {
   /** Newest first. Empty if they are grouped. */
   readonly rows: readonly TrackedMessage[];
   /** The largest first. */
-  readonly groups: readonly FailureGroup[];
+  readonly groups: readonly FailedMessageGroup[];
   readonly groupCount: number;
 }
 
@@ -137,21 +137,30 @@ export function needsContents({ subject, text }: FailureFilter, groupBy: Failure
 
 /** The messages of a filter as far as the ledger can tell, in any state. Oldest first. */
 export function candidatesOf(ledger: FailureLedger, filter: FailureFilter): readonly TrackedMessage[] {
-  const { account, stream, consumer, run, reason } = filter;
+  const { run, reason } = filter;
   return (run === null ? ledger.failures : ledger.all).filter(
     (one) =>
-      (account === null || one.account === account) &&
-      (stream === null || one.stream === stream) &&
-      (consumer === null || one.consumer === consumer) &&
+      isAt(one, filter) &&
       (run === null || one.attempt?.run === run) &&
       (reason === null || (one.event === reason.event && one.why === reason.why)),
   );
 }
 
-/** The same for a selection, in the filter's state. */
+/**
+ * The same for a selection, in the filter's state. Messages that are picked one by one are held only to the filter's
+ * account, stream and consumer, which is what rights and the audit log go by.
+ */
 export function selectedOf(ledger: FailureLedger, { filter, only }: FailureSelection): readonly TrackedMessage[] {
   if (only === null) return candidatesOf(ledger, filter).filter((one) => hasState(one, filter.state));
-  return [...new Set(only.flatMap((ref) => ledger.get(ref) ?? []))];
+  return [...new Set(only.flatMap((ref) => ledger.get(ref) ?? []))].filter((one) => isAt(one, filter));
+}
+
+function isAt(message: TrackedMessage, { account, stream, consumer }: FailureFilter): boolean {
+  return (
+    (account === null || message.account === account) &&
+    (stream === null || message.stream === stream) &&
+    (consumer === null || message.consumer === consumer)
+  );
 }
 
 function hasState({ state }: TrackedMessage, wanted: FailureFilter['state']): boolean {
@@ -205,8 +214,8 @@ function groupsOf(
   messages: readonly TrackedMessage[],
   groupBy: FailureGrouping,
   contentsOf: ReadContents,
-): readonly FailureGroup[] {
-  const groups = new Map<string | null, { -readonly [Key in keyof FailureGroup]: FailureGroup[Key] }>();
+): readonly FailedMessageGroup[] {
+  const groups = new Map<string | null, { -readonly [Key in keyof FailedMessageGroup]: FailedMessageGroup[Key] }>();
   for (const message of messages) {
     const { consumer, event, why, state, at } = message;
     const subject = groupBy === 'subject' ? (contentsOf(message)?.subject ?? null) : null;

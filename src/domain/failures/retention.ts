@@ -6,11 +6,16 @@ import { isSent, type FailedMessage } from './tracked-message';
 /** Of all accounts of a cluster together. */
 export const maxFailedMessages = 150_000;
 
+/** Each takes the memory of several messages, and applications may use a new consumer for every request. */
+export const maxFailingConsumers = 10_000;
+
 /** How long a failure stays listed if there is nothing left to do about it (ms). */
 export const listedAfterEnd: DurationMs = 14 * 24 * 3_600_000;
 
 /** So many make room at once, because choosing them means looking at all. */
-const droppedAtOnce = 2000;
+const droppedAtOnce = { messages: 2000, consumers: 200 } as const;
+
+type OfAccount = Pick<FailedMessage, 'account'>;
 
 /**
  * The failures to drop if there are too many. They come from the account that has the most, so that one account cannot
@@ -18,13 +23,24 @@ const droppedAtOnce = 2000;
  */
 export function surplusOf(failures: ReadonlySet<FailedMessage>): readonly FailedMessage[] {
   if (failures.size <= maxFailedMessages) return [];
-  const byAccount = new Map<AccountId, FailedMessage[]>();
-  for (const failure of failures) {
-    if (byAccount.get(failure.account)?.push(failure) === undefined) byAccount.set(failure.account, [failure]);
-  }
-  const most = [...byAccount.values()].reduce((a, b) => (b.length > a.length ? b : a));
   const rankOf = ({ state }: FailedMessage) => (isSettled(state) ? 0 : state === 'gone' ? 1 : 2);
-  return most.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, droppedAtOnce);
+  return ofLargestAccount(failures)
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .slice(0, droppedAtOnce.messages);
+}
+
+/** The consumers whose failures to drop if too many have some: the first to fail, of the account that has the most. */
+export function surplusConsumersOf<Consumer extends OfAccount>(
+  all: ReadonlyMap<unknown, Consumer>,
+): readonly Consumer[] {
+  return all.size <= maxFailingConsumers ? [] : ofLargestAccount(all.values()).slice(0, droppedAtOnce.consumers);
+}
+
+function ofLargestAccount<Item extends OfAccount>(items: Iterable<Item>): Item[] {
+  const byAccount = new Map<AccountId, Item[]>();
+  for (const item of items)
+    if (byAccount.get(item.account)?.push(item) === undefined) byAccount.set(item.account, [item]);
+  return [...byAccount.values()].reduce((a, b) => (b.length > a.length ? b : a));
 }
 
 export function hasExpired({ state, at, attempt }: FailedMessage, now: LocalMs): boolean {

@@ -138,7 +138,7 @@ const statesOfOutcomes: Readonly<Partial<Record<ResendAttempt['outcome'], Failur
   unconfirmed: 'processed',
 };
 
-export function failureStateOf(message: Omit<TrackedMessage, 'state'>): FailureState {
+export function failureStateOf(message: Omit<TrackedMessage, 'id' | 'state'>): FailureState {
   if (message.isDismissed) return 'dismissed';
   const byAttempt = message.attempt && statesOfOutcomes[message.attempt.outcome];
   if (byAttempt) return byAttempt;

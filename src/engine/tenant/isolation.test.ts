@@ -79,7 +79,7 @@ const isTrend: Record<TopicName, boolean> = {
   balances: false,
   copies: false,
   intents: false,
-  ...{ failedMessages: false, incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
+  ...{ incidents: false, incidentRecords: false, expectedStatus: false, expectedAssets: false },
   stopGrant: false,
   stopDecision: false,
   ...{ audit: false, leaderships: false, evacuation: false, raftLog: false, lag: false, lagHistory: false },
@@ -232,16 +232,7 @@ it('has histories that reach the topics, so that the provider sees the neighbour
   };
   const ofAccount = [
     ...['activity', 'advisoryCoverage', 'audit', 'balances', 'cluster', 'consumerList', 'consumers', 'consumersBehind'],
-    ...[
-      'failedMessages',
-      'firstStreams',
-      'incidentRecords',
-      'incidents',
-      'lag',
-      'lagHistory',
-      'readiness',
-      'rowTrends',
-    ],
+    ...['firstStreams', 'incidentRecords', 'incidents', 'lag', 'lagHistory', 'readiness', 'rowTrends'],
     ...['streams', 'trend'],
   ];
   expect(await topicsWith(marker, null)).toEqual([...ofAccount, 'raftLog', 'servers'].sort());

@@ -100,15 +100,7 @@ describe('a tenant’s page', () => {
   it('gets the same for another account’s stream as for one that does not exist', async () => {
     const { open, advance } = await twoAccounts();
     const page = open('ACME');
-    const topics = [
-      'streams',
-      'consumers',
-      'consumerList',
-      'failedMessages',
-      'lagHistory',
-      'raftLog',
-      'trend',
-    ] as const;
+    const topics = ['streams', 'consumers', 'consumerList', 'lagHistory', 'raftLog', 'trend'] as const;
     const ask = (stream: ReturnType<typeof keyOf>) =>
       topics.map((topic) => page.watch(topic, { stream, trend: { kind: 'stream', id: stream, range: 'minutes' } }));
     const [foreign, missing] = [ask(keyOf('OTHER', 'ORDERS')), ask(keyOf('OTHER', 'NONE'))];

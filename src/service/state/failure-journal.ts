@@ -1,6 +1,6 @@
+import { existsSync } from 'node:fs';
 import { rename } from 'node:fs/promises';
 import { resolve } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import type { FailureLedger, SavedMessage } from '../../domain/failures/ledger';
 import type { TrackedMessage } from '../../domain/failures/tracked-message';
 import { droppedLineOf, journalHead, lineOf, readLine } from './failure-lines';
@@ -11,7 +11,7 @@ import { diskOf } from './state-disk';
 
 /** The file is written anew once it has this many lines more than twice its messages. */
 const spareLines = 10_000;
-const linesInPiece = 2000;
+const pieceLength = 128 * 1024;
 
 /** Keeps one cluster's tracked messages in a file that grows by a line for each change. It holds no subject and no body. */
 export class FailureJournal {
@@ -49,6 +49,7 @@ export class FailureJournal {
       return errorCode(error) === 'ENOENT' ? null : this.#setAside(`cannot be read (${causeOf(error)})`);
     }
     if (damaged > 0) this.warn(`${this.path} has ${String(damaged)} damaged lines, which are left out.`);
+    if (damaged === 0 && lines > 0) this.#lines = lines;
     return [...messages.values()];
   }
 
@@ -61,34 +62,34 @@ export class FailureJournal {
     try {
       await (diskOf(this.path)?.attempt(resolve(this.path), write) ?? write());
     } catch (error) {
-      this.#unsaved = new Map([...changes, ...this.#unsaved]);
+      for (const [message, isDropped] of this.#unsaved) changes.set(message, isDropped);
+      this.#unsaved = changes;
+      this.#limitUnsaved();
       throw error;
     }
+  }
+
+  /** A disk that fails for long must not fill the memory with dropped messages. Any one change has the file written anew. */
+  #limitUnsaved(): void {
+    if (this.#unsaved.size <= this.ledger.size + spareLines) return;
+    const [first] = this.#unsaved;
+    this.#unsaved = new Map(first && [first]);
+    this.#lines = null;
   }
 
   async #write(changes: ReadonlyMap<TrackedMessage, boolean>): Promise<void> {
     const { ledger, path } = this;
     const lines = (this.#lines ?? Infinity) + changes.size;
-    if (lines <= 2 * ledger.size + spareLines) {
-      const text = [...changes].map(
-        ([message, isDropped]) => `${isDropped ? droppedLineOf(message) : lineOf(message)}\n`,
+    if (lines <= 2 * ledger.size + spareLines && existsSync(path)) {
+      await appendLines(
+        path,
+        inPieces(changes, ([message, isDropped]) => (isDropped ? droppedLineOf(message) : lineOf(message))),
       );
-      await appendLines(path, text.join(''));
       this.#lines = lines;
       return;
     }
     const { all } = ledger;
-    const pieces = [`${journalHead}\n`];
-    for (let from = 0; from < all.length; from += linesInPiece) {
-      pieces.push(
-        `${all
-          .slice(from, from + linesInPiece)
-          .map(lineOf)
-          .join('\n')}\n`,
-      );
-      await setImmediate();
-    }
-    await putFile(path, pieces);
+    await putFile(path, inPieces(all, lineOf, `${journalHead}\n`));
     this.#lines = all.length;
   }
 
@@ -99,4 +100,16 @@ export class FailureJournal {
     this.warn(`${this.path} ${problem}. It is now ${aside}, and the list of failed messages starts empty.`);
     return [];
   }
+}
+
+/** Each piece is made when the one before is written, so a long text neither holds up the thread nor is in memory at once. */
+function* inPieces<Item>(items: Iterable<Item>, textOf: (item: Item) => string, head = ''): Generator<string> {
+  let piece = head;
+  for (const item of items) {
+    piece += `${textOf(item)}\n`;
+    if (piece.length < pieceLength) continue;
+    yield piece;
+    piece = '';
+  }
+  yield piece;
 }

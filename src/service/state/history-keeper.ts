@@ -60,6 +60,9 @@ export class FileHistoryKeeper implements HistoryKeeper {
       this.#isRestored = true;
     }
     if (!this.#isRestored) return;
+    // At once, because after a crash the list counts as complete up to the latest time in any other part. The disk
+    // reports its own faults, and the next save tries again.
+    this.#journal.save().catch(() => undefined);
     const { activity, failures, listening, advisoryCursors, leaderships } = history;
     const evacuation = history.evacuation.run;
     const { log } = history.incidents;
@@ -91,8 +94,6 @@ export class FileHistoryKeeper implements HistoryKeeper {
     if (isDue(archivePart, intervals.trends, archive.version)) this.#write(archivePart, null, savedArchive(archive));
     const { spells } = history.findings;
     if (isDue(findingsPart, intervals.alive, spells)) this.#write(findingsPart, null, spells.toReversed());
-    // The disk reports its own faults, and the next save tries again.
-    if (isDue({ name: 'failures' }, intervals.events, now)) this.#journal.save().catch(() => undefined);
     const cursors = [...advisoryCursors].map(
       ([key, { created, next }]): [StreamKey, { created: ServerMs | null; next: string }] => [
         key,

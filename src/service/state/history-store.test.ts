@@ -82,15 +82,15 @@ describe.each([0, 3])('history that is restored after %i polls', (polls) => {
       { kind: 'flood', channel: 'requests', at: at(2), subject: 'APP', account: accountId('APP') },
     ] as const;
     const failure = {
-      ...{ consumer: consumerKey(stream, consumerName('C')), sequence: '18446744073709551615', deliveries: 2 },
+      ...{ consumer: consumerKey(stream, consumerName('C')), sequence: 18446744073709551615n, deliveries: 2 },
       ...({ event: 'messageTerminated', why: 'bad', at: at(3), time: serverMs(3) } as const),
     };
     for (const entry of entries) first.history.activity.log.add(entry);
-    first.history.failedMessages.add(failure);
+    first.history.failures.report(failure);
     await first.stop();
     const second = await restarted(folder, healthy);
     expect(second.activity()).toMatchObject([...entries, { kind: 'notRunning' }]);
-    expect(second.history.failedMessages.all).toEqual([failure]);
+    expect(second.history.failures.all).toMatchObject([failure]);
   });
 
   it('has the events of a version that knew neither clients nor failed messages', async () => {

@@ -1,22 +1,23 @@
 import { createReadStream } from 'node:fs';
-import { open, type FileHandle } from 'node:fs/promises';
+import { open, writeFile, type FileHandle } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { createInterface } from 'node:readline';
 import { createFolder, fileMode, syncFolder } from './files';
 
 export const newline = 0x0a;
 
-/** Adds whole lines to a file. Resolves once they are on disk. */
-export async function appendLines(path: string, lines: string): Promise<void> {
+/** Adds whole lines to a file, as one text or in pieces. Resolves once they are on disk. */
+export async function appendLines(path: string, lines: Iterable<string>): Promise<void> {
   await createFolder(dirname(path));
   const file = await open(path, 'a+', fileMode);
   try {
     const { size } = await file.stat();
     if (size === 0) await syncFolder(dirname(path));
     // A crash may have left half a line.
-    const start = size === 0 || (await byteAt(file, size - 1)) === newline ? '' : '\n';
+    const isCut = size > 0 && (await byteAt(file, size - 1)) !== newline;
     try {
-      await file.appendFile(start + lines);
+      if (isCut) await file.appendFile('\n');
+      await writeFile(file, lines);
       await file.datasync();
     } catch (error) {
       // A full disk takes part of a line, at which tools like jq would stop.

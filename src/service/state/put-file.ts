@@ -15,7 +15,7 @@ const writers = new Map<string, Serial>();
  * Replaces a file, or creates it and its folder. After a crash it has either its old or its new content. Calls for one
  * path take effect in order.
  */
-export async function putFile(path: string, content: FileContent): Promise<void> {
+export async function putFile(path: string, content: FileContent | Iterable<string>): Promise<void> {
   const file = resolve(path);
   const writer = writers.get(file) ?? new Serial();
   writers.set(file, writer);
@@ -32,7 +32,7 @@ export async function replacementsDone(folder: string): Promise<void> {
   await Promise.all(inside.map(([, writer]) => writer.idle()));
 }
 
-async function write(file: string, content: NonNullable<FileContent>): Promise<void> {
+async function write(file: string, content: Uint8Array | Iterable<string>): Promise<void> {
   const unfinished = `${file}${unfinishedSuffix}`;
   await createFolder(dirname(file));
   const handle = await open(unfinished, 'w', fileMode);

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { floodLimit } from '../../../collect/intake/client-event-listener';
+import { failureFloodLimit, floodLimit } from '../../../collect/intake/client-event-listener';
 import { floodPause, isRoutine, maxEntries } from '../../../domain/actions/audit/activity';
-import { maxFailedMessages } from '../../../domain/actions/audit/failed-message';
 import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
 import { anonymousCheckClientName } from '../../../domain/cluster/model/client-list';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { FailureLedger } from '../../../domain/failures/ledger';
 import { aCluster, at, clockSkew, type TestCluster } from '../../../testing/builders';
 import { fakeClock } from '../../../testing/fakes/fake-clock';
 import { fakeTransport } from '../../../testing/fakes/fake-transport';
@@ -14,7 +14,6 @@ import { Activity } from './activity';
 import { echoTime } from './advisory-check';
 import { pairingTime } from './asset-changes';
 import { ClientActivity } from './client-activity';
-import { FailedMessages } from './failed-messages';
 
 const cluster = aCluster().withServers('n1').withStream('OLD', ['n1']).withStream('O', ['n1'], { account: 'OTHER' });
 const deployer = { acc: 'APP', name: 'deployer', user: 'app', host: '10.0.0.7', server: 'n1' };
@@ -23,7 +22,7 @@ const deployer = { acc: 'APP', name: 'deployer', user: 'app', host: '10.0.0.7', 
 function listening() {
   const clock = fakeClock(at(100));
   const transport = fakeTransport(generateCluster({ servers: 1, accounts: 1, streams: 0 }), clock);
-  const history = { since: at(50), activity: new Activity(), failedMessages: new FailedMessages() };
+  const history = { since: at(50), activity: new Activity(), failures: new FailureLedger() };
   const probes = [{ over: 'prefix', subject: 'APP.$JS.API.INFO', answer: 'answered' }] as const;
   const reaches = () => [{ id: accountId('APP'), name: 'APP', domain: null, probes }];
   const asked: string[] = [];
@@ -60,7 +59,7 @@ function listening() {
     advise('API', 'api_audit', { client: deployer, subject: `$JS.API.${subject}`, response: text }, account);
   };
   return {
-    ...{ clock, transport, asked, advise, audit, show, failed: history.failedMessages, log: history.activity.log },
+    ...{ clock, transport, asked, advise, audit, show, failed: history.failures, log: history.activity.log },
     coverage: (account = 'APP') => activity.coverage().get(account),
     stream: (what: string, action: string) => advise(`STREAM.${what}.S`, 'stream_action', { stream: 'S', action }),
     consumer: (what: string, action: string, consumer: string) =>
@@ -376,31 +375,35 @@ describe('an account', () => {
 });
 
 describe('failed messages', () => {
-  const fail = (one: ReturnType<typeof listening>, consumer: string, seq: number) =>
-    one.advise(`CONSUMER.MAX_DELIVERIES.S.${consumer}`, 'max_deliver', {
-      stream: 'S',
-      consumer,
-      stream_seq: seq,
-      deliveries: 3,
-    });
+  const fail = (one: ReturnType<typeof listening>, seq: number, more: object = {}, account = 'APP') => {
+    const fields = { stream: 'S', consumer: 'C', stream_seq: seq, deliveries: 3, ...more };
+    one.advise('CONSUMER.MAX_DELIVERIES.S.C', 'max_deliver', fields, account);
+  };
 
-  it('are one entry of the timeline, and a list of the latest', async () => {
+  it('are one entry of the timeline, are each listed once, and are dropped with their stream', async () => {
     const one = listening();
-    for (let seq = 1; seq <= 150; seq += 1) fail(one, 'C', seq);
-    expect(await one.rows()).toMatchObject([{ kind: 'maxDeliveries', times: 150, sequence: '150' }]);
-    expect(one.failed.all).toHaveLength(maxFailedMessages.perConsumer);
-    expect(one.failed.all[0]).toMatchObject({ sequence: '51', deliveries: 3 });
-  });
-
-  it('are bounded across consumers, and dropped with their stream', async () => {
-    const one = listening();
-    for (let n = 0; n <= maxFailedMessages.total; n += 1) {
-      if (n === 2000) await one.clock.advance(floodLimit.window);
-      fail(one, `C${String(n)}`, 1);
-    }
-    expect(one.failed.all).toHaveLength(maxFailedMessages.total);
+    const times = floodLimit.events + 1;
+    for (let seq = 1; seq <= times; seq += 1) fail(one, seq, { timestamp: '2026-01-01T00:00:00Z' });
+    fail(one, 1, { timestamp: '2026-01-01T00:00:00Z' });
+    expect(await one.rows()).toMatchObject([{ kind: 'maxDeliveries', times, sequence: String(times) }]);
+    expect(one.failed.all).toHaveLength(times);
+    expect(one.failed.all[0]).toMatchObject({ sequence: 1, deliveries: 3 });
     one.stream('DELETED', 'delete');
     await one.rows();
     expect(one.failed.all).toEqual([]);
+  });
+
+  it('may come in one burst, after which that account has the usual limit', async () => {
+    const one = listening();
+    const padding = 'x'.repeat(floodLimit.bytes);
+    const pauses = async () => (await one.rows()).find(({ kind }) => kind === 'flood')?.times ?? 0;
+    fail(one, 1, { padding });
+    expect(await pauses()).toBe(0);
+    for (let bytes = 0; bytes < failureFloodLimit.bytes; bytes += padding.length) fail(one, 1, { padding });
+    expect(await pauses()).toBe(1);
+    await one.clock.advance(floodPause);
+    one.show();
+    fail(one, 2, { padding });
+    expect(await pauses()).toBe(2);
   });
 });

@@ -217,19 +217,14 @@ export class ClientActivity {
         return;
       }
       case 'failedMessage': {
-        const { event: kind, deliveries, why, time } = event;
-        const sequence = String(event.sequence);
-        activity.log.add({ kind, ...entry, sequence, from: why }, threadOf(kind, about));
-        if (about.place?.kind === 'consumer')
-          failures.report({
-            consumer: about.place.consumer,
-            sequence: event.sequence,
-            event: kind,
-            deliveries,
-            why,
-            at,
-            time,
-          });
+        const { event: kind, sequence, deliveries, why, time } = event;
+        if (about.place?.kind === 'consumer') {
+          const report = { consumer: about.place.consumer, sequence, event: kind, deliveries, why, at, time };
+          // In a burst, an account's two connections can be further apart than the recent ids reach.
+          if (failures.knows(report)) return;
+          failures.report(report);
+        }
+        activity.log.add({ kind, ...entry, sequence: String(sequence), from: why }, threadOf(kind, about));
         return;
       }
       case 'other':

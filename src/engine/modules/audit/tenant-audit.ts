@@ -5,11 +5,16 @@ import { groupedOnce } from '../../../lib/grouped-once';
 
 type Entries = ReadonlyMap<string, AuditEntry>;
 
-/** An entry that may be of another cluster is no tenant's, nor is one about Conclave's own state. */
+/** It is about Conclave's own state. The list of failed messages is the one part of that which tenants share. */
+function isProviders(command: AuditEntry['command']): boolean {
+  return isOperation(command) && natureOf(command) === 'own' && !command.kind.startsWith('failures');
+}
+
+/** An entry that may be of another cluster is no tenant's. */
 const entriesOf = groupedOnce(
   (all: Entries) => all.values(),
   ({ command, clusterUncertain }) =>
-    clusterUncertain || (isOperation(command) && natureOf(command) === 'own') ? null : auditedSubject(command).account,
+    clusterUncertain || isProviders(command) ? null : auditedSubject(command).account,
 );
 
 /** An unchanged entry keeps its identity. */

@@ -23,6 +23,7 @@ import type { ResendRequest } from '../../../domain/failures/resend';
 import { isFailure, type TrackedMessage } from '../../../domain/failures/tracked-message';
 import type { OpError } from '../../../domain/session/access/errors';
 import { ok, type Result } from '../../../lib/result';
+import { sleep } from '../../../lib/waiting';
 import { notAvailable, type OpHandlers } from '../../serving/op-server';
 import { editorOf, type EngineModule, type ModuleContext } from '../../session/module';
 import { ActionsModule } from '../actions/module';
@@ -37,6 +38,9 @@ type Desk = ReturnType<Commands['openFailureDesk']>;
 
 /** A page reads applications' advisory streams only while their failures are on screen, which they are for this long (ms). */
 const listedFor: DurationMs = 30_000;
+
+/** After so long, a session that has not restored its history may never do so (ms). */
+const restoreTime: DurationMs = 20_000;
 
 /** The list of failed messages, and all that people do about them. `docs/internals/failed-messages.md` gives an overview. */
 export class FailuresModule implements EngineModule {
@@ -79,8 +83,8 @@ export class FailuresModule implements EngineModule {
       ),
     dismissFailures: async ({ until, isDismissed, only, filter: asked }, { page }) => {
       if (editorOf(this.context, page) === null) return notAvailable;
-      const filter = ownFilter(only === null ? asked : allFailures, page);
-      const selected = selectedOf(this.#ledger, { filter, only });
+      const selected = selectedOf(this.#ledger, { filter: ownFilter(asked, page), only });
+      const filter = only === null ? asked : allFailures;
       const { contentsOf } = await this.#inspect(selected, { filter, groupBy: null }, page);
       const changed = selected.filter(
         (one) =>
@@ -127,7 +131,9 @@ export class FailuresModule implements EngineModule {
 
   async #list(query: FailureQuery, page: QueryingPage): Promise<FailureListing> {
     const { account, stream, consumer, run } = query.filter;
-    const { clock, engine, model } = this.context;
+    const { clock, engine, model, since } = this.context;
+    // The list would seem empty while the service still reads it from its disk.
+    while (!this.#isRestored && Math.abs(clock.now() - since) < restoreTime) await sleep(clock, 50);
     const at = clock.now();
     this.#listedAt = at;
     if (account !== null)

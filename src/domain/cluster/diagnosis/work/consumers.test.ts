@@ -49,8 +49,16 @@ const aged = (age: number) => (ms: number) => ({
 });
 const atLimit = () => ({ config: { maxMessages: 100 } });
 
-function failed(event: FailureAdvisory['event']) {
-  const failedMessages = [{ consumer: key, sequence: '17', event, why: null, at: at(20_000), time: null }];
+function failed(event: FailureAdvisory['event'], ...states: readonly FailureAdvisory['state'][]) {
+  const failedMessages = states.map((state, index) => ({
+    consumer: key,
+    sequence: 17 + index,
+    state,
+    event,
+    why: null,
+    at: at(20_000),
+    time: null,
+  }));
   const S = { consumers: [worker({}, { maxDeliver: 3, other: monitored({ 'failed-within': '3m' }) })] };
   return work({ S, sources: { failedMessages } });
 }
@@ -227,11 +235,21 @@ const cases: readonly RuleCase[] = [
     severity: 'P2',
     says: /Recently failed messages of worker: at least 1, .* max_deliver is 3\. Latest known sequences: 17$/,
     good,
-    bad: failed('maxDeliveries'),
-    repaired: failed('maxDeliveries'),
+    bad: failed('maxDeliveries', 'waiting'),
+    repaired: failed('maxDeliveries', 'waiting'),
     clearsWithin: 240_000,
     unknown,
-    harmless: { 'a terminated message': failed('messageTerminated') },
+    harmless: { 'a terminated message': failed('messageTerminated', 'waiting') },
+  },
+  {
+    code: 'consumerMaxDeliver',
+    severity: 'P2',
+    when: 'only some of its messages are settled',
+    says: /at least 2, .* Latest known sequences: 18$/,
+    good,
+    bad: failed('maxDeliveries', 'dismissed', 'sentAgain'),
+    repaired: failed('maxDeliveries', 'dismissed', 'processed'),
+    unknown,
   },
   {
     code: 'consumerMaxDeliver',

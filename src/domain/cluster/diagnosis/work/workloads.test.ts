@@ -65,7 +65,8 @@ describe('outstanding messages that a limit takes', () => {
     const { row, stamp } = ledgerIn(watch).latest;
     const advisory = {
       consumer: row.key,
-      sequence: '1',
+      sequence: 1,
+      state: 'gone',
       event: 'messageTerminated',
       why,
       at: stamp.at,
