@@ -87,6 +87,7 @@ export function makeRouter(Root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/what-if', () => <pages.FailureImpactPage />),
     at('/c/$cluster/lag', () => <pages.LagPage />),
     at('/c/$cluster/consumers', () => <pages.ConsumersPage />),
+    at('/c/$cluster/failed', () => <pages.FailuresPage />),
     at('/c/$cluster/expected', aboutCluster(pages.ExpectedPage, { isForAccount: true })),
     at('/c/$cluster/streams', () => <pages.StreamsPage />),
     at(ofStream, StreamOverview),

@@ -6,6 +6,8 @@ import { OpenCommand, type OpenedDialog } from './open-command';
 const CommandDialog = lazy(async () => ({ default: (await import('./command-dialog')).CommandDialog }));
 const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog')).RepairDialog }));
 const VerifyDialog = lazy(async () => ({ default: (await import('./verification/verify-dialog')).VerifyDialog }));
+const ResendDialog = lazy(async () => ({ default: (await import('./failures/resend-dialog')).ResendDialog }));
+const KeepDialog = lazy(async () => ({ default: (await import('./failures/keep-dialog')).KeepDialog }));
 
 /**
  * Hosts the dialog of the last opened command. The row or page that opened it cannot own it: they disappear with
@@ -30,26 +32,22 @@ export function CommandHost({ children }: PropsWithChildren) {
       {children}
       {opened !== null && (
         <Suspense>
-          {'verify' in opened ? (
-            <VerifyDialog streams={opened.verify} onClose={() => close(false)} />
-          ) : isRebuild(opened.command) ? (
-            <RepairDialog
-              stream={opened.command.stream}
-              replicas={opened.command.replicas}
-              name={opened.name}
-              onClose={() => close(false)}
-            />
-          ) : (
-            <CommandDialog
-              key={JSON.stringify(opened.command)}
-              initial={opened.command}
-              name={opened.name}
-              targets={opened.targets}
-              onClose={close}
-            />
-          )}
+          <Opened opened={opened} close={close} />
         </Suspense>
       )}
     </OpenCommand>
+  );
+}
+
+function Opened({ opened, close }: { readonly opened: OpenedDialog; readonly close: (wasSent: boolean) => void }) {
+  const onClose = () => close(false);
+  if ('verify' in opened) return <VerifyDialog streams={opened.verify} onClose={onClose} />;
+  if ('resend' in opened) return <ResendDialog of={opened.resend} onClose={onClose} />;
+  if ('keep' in opened) return <KeepDialog stream={opened.keep} onClose={onClose} />;
+  const { command, name, targets } = opened;
+  if (isRebuild(command))
+    return <RepairDialog stream={command.stream} replicas={command.replicas} name={name} onClose={onClose} />;
+  return (
+    <CommandDialog key={JSON.stringify(command)} initial={command} name={name} targets={targets} onClose={close} />
   );
 }

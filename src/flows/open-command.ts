@@ -1,3 +1,4 @@
+import type { ResendSource } from '../domain/failures/resend';
 import { createContext, useContext } from 'react';
 import type { Command } from '../domain/actions/commands/command';
 import type { StreamKey } from '../domain/base/ids';
@@ -13,10 +14,14 @@ interface OpenedCommand {
   readonly onClose?: () => void;
 }
 
-/** A verification leads to commands, and may end the incident that opened it. */
+/** These outlive what opened them: a verification may end its incident, and a run empties the list of its messages. */
 export type OpenedDialog =
   | OpenedCommand
-  | ({ readonly verify: readonly StreamKey[] } & Pick<OpenedCommand, 'onClose' | 'onSent'>);
+  | ({ readonly verify: readonly StreamKey[] } & Ending)
+  | ({ readonly resend: Exclude<ResendSource, { readonly kind: 'rest' }> } & Ending)
+  | ({ readonly keep: StreamKey } & Ending);
+
+type Ending = Pick<OpenedCommand, 'onClose' | 'onSent'>;
 
 export const OpenCommand = createContext<(opened: OpenedDialog) => void>(() => undefined);
 

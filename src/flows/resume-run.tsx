@@ -1,3 +1,4 @@
+import { ResendDialog } from './failures/resend-dialog';
 import { compareStreams } from '../domain/cluster/model/stream-order';
 import { isBulk, isStepDone, phaseOfRun, type Run } from '../domain/runs/run';
 import { useStreams } from '../state/cluster/use-streams';
@@ -16,6 +17,7 @@ export function ResumeRun({ run, onClose }: { readonly run: Run; readonly onClos
     const from = phaseOfRun(run) === 'idle' ? progress.done : 0;
     return <VerifyDialog streams={task.streams.slice(from)} resumes={id} onClose={onClose} />;
   }
+  if (task.kind === 'resend') return <ResendDialog of={{ kind: 'run', run }} onClose={onClose} />;
   if (task.kind === 'leaders') return <LeadersDialog away={task.server} onClose={onClose} />;
   if (task.kind === 'spread') return <SpreadDialog onClose={onClose} />;
   if (!isBulk(task) || !steps.loaded || !streams.loaded) return null;

@@ -64,6 +64,10 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
     verify: { isHidden: isSingle, open: (onClose: () => void) => openCommand({ verify: [key], onClose }) },
     repair: isUnderReplicated(stream) && size !== null ? plan(rebuildOf(key, size)) : null,
     backup: { ...own((close) => <BackupDialog stream={key} onClose={close} />), label: backupLabel },
+    'keep-failed': {
+      isHidden: bucketOf(name) !== null,
+      open: (onClose: () => void) => openCommand({ keep: key, onClose }),
+    },
     duplicate: link('duplicate'),
     purge: plan({ kind: 'streamPurge', stream: key, filter: null, upToSequence: null, keep: null }),
     seal: { ...own((close) => <SealDialog stream={key} onClose={close} />), isHidden: stream.config?.sealed !== false },

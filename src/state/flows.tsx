@@ -1,7 +1,12 @@
+import type { ResendTrouble } from '../domain/failures/resend';
+import { maySendAgain, mayKeepFailures } from '../contract/features/failures';
+import type { OpError } from '../domain/session/access/errors';
+import type { FailureSelection, FailureListing, KeepProblem } from '../domain/failures/listing';
+import type { TrackedMessage } from '../domain/failures/tracked-message';
 import { createContext, useContext, useMemo, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import { mayRun, runs } from '../contract/command-rights';
 import { asks } from '../contract/contract';
-import type { FailedMessage } from '../domain/actions/audit/failed-message';
+
 import type { Command } from '../domain/actions/commands/command';
 import type { ExpectedAsset } from '../domain/actions/expected/rows';
 import type { BucketKind } from '../domain/base/bucket-names';
@@ -64,8 +69,20 @@ export interface Flows {
   readonly StreamPublish?: ComponentType<{ readonly stream: StreamKey }>;
   /** Fetches a consumer's next messages, each to be acknowledged manually. */
   readonly ConsumerFetch?: ComponentType<{ readonly consumer: ConsumerKey }>;
-  /** Shows a failed message, and publishes it again. */
-  readonly FailedMessageDialog?: ComponentType<{ readonly failure: FailedMessage; readonly onClose: () => void }>;
+  readonly FailedMessageDialog?: ComponentType<{ readonly failure: TrackedMessage; readonly onClose: () => void }>;
+  /** Sends failed messages again, or dismisses them. */
+  readonly FailureActions?: ComponentType<{
+    readonly selection: FailureSelection;
+    readonly listing: FailureListing;
+    readonly isCurrent: boolean;
+    readonly onDone: () => void;
+  }>;
+  /** Says why failed messages cannot be read or kept, and offers the sign-in. */
+  readonly FailureTrouble?: ComponentType<{
+    readonly trouble: ResendTrouble | KeepProblem | OpError;
+    readonly accounts: readonly AccountId[];
+  }>;
+  readonly KeepButton?: ComponentType<{ readonly stream: StreamKey; readonly isKept: boolean }>;
   readonly KeyValueBucket?: ComponentType<{ readonly stream: StreamKey }>;
   readonly ObjectStore?: ComponentType<{ readonly stream: StreamKey }>;
   readonly ConsumerFetchScreen?: ComponentType<{ readonly consumer: ConsumerKey }>;
@@ -132,6 +149,9 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   ConsumerFetch: asks('query:fetchNext'),
   ConsumerFetchScreen: asks('query:fetchNext'),
   FailedMessageDialog: asks('query:message'),
+  FailureActions: maySendAgain,
+  FailureTrouble: asks('query:message'),
+  KeepButton: mayKeepFailures,
   KeyValueBucket: asks('query:keyHistory'),
   ObjectStore: asks('query:objectList'),
   StreamMessages: asks('query:message'),
@@ -145,7 +165,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   EditConsumer: runs('consumerUpdate'),
   StreamingMove: asks('controlMove'),
   VerifyButton: asks('verifyReplicas'),
-  ResumeRun: asks('startBulk'),
+  ResumeRun: asks('startBulk', 'startResend'),
   WallsScreen: asks('manageWalls'),
   WebhookTest: asks('testWebhook'),
 };

@@ -5,6 +5,7 @@ import {
   type ConsumerName,
   type ServerName,
   type StreamAddress,
+  type ConsumerKey,
 } from '../domain/base/ids';
 import { selectionText } from '../domain/cluster/failure-impact/selection';
 import type { ClusterPart } from '../domain/cluster/model/cluster-part';
@@ -61,6 +62,12 @@ export const paths = {
   streams: (cluster: string, search?: Search) => place(cluster, ['streams'], search),
   expected: (cluster: string, search?: Search) => place(cluster, ['expected'], search),
   consumers: (cluster: string, search?: Search) => place(cluster, ['consumers'], search),
+  failed: (cluster: string, search?: Search) => place(cluster, ['failed'], search),
+  failedOf: (cluster: string, consumer: ConsumerKey): string => {
+    const { stream, name } = consumerPlace(consumer);
+    const { account, domain, name: ofStream } = streamPlace(stream);
+    return paths.failed(cluster, { account, domain, stream: ofStream, consumer: name });
+  },
   stream: (cluster: string, stream: StreamAddress, search?: Search) =>
     // The domain is only needed to tell streams apart when leaf nodes have their own.
     place(cluster, ['streams', stream.account, stream.name], { domain: stream.domain, ...search }),

@@ -93,9 +93,10 @@ export function orderApplications(troubles) {
     return announce(connection, `orders.placed.${order.country}`, order);
   };
   const charge = withOrder(async (order, message, connection) => {
-    if (!Number.isInteger(order.totalCents)) return troubles.rejectPayment(message);
-    troubles.notePayment();
-    await announce(connection, `orders.paid.${order.country}`, order, message);
+    if (!Number.isInteger(order.totalCents) && troubles.rejectsTextAmounts)
+      throw new Error('the amount is not a whole number of cents');
+    const totalCents = Number(String(order.totalCents).replace(',', ''));
+    await announce(connection, `orders.paid.${order.country}`, { ...order, totalCents }, message);
   });
   const packingPace = () => (troubles.isPackingSlow ? { batch: 1, pauseMs: 4_000 } : fullPace);
   return [

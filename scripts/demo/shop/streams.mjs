@@ -42,7 +42,8 @@ const ofOrders = [
       ...replicated,
     },
     consumers: [
-      pull('charging', 'Charges each payment, and tries again until it succeeds', {
+      pull('charging', 'Charges each payment, and tries again for two and a half minutes', {
+        max_deliver: 50,
         filter_subject: 'payments.charge.*',
         ack_wait: 5 * seconds,
         // Stricter than the default, with which a message that keeps failing would be reported after five minutes.

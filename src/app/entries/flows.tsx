@@ -35,7 +35,12 @@ const flows: Required<Flows> = {
   ConsumerControls: part(async () => (await import('../../flows/consumer-controls')).ConsumerControls),
   ConsumerFetch: part(async () => (await import('../../flows/client/consumer-fetch')).ConsumerFetch),
   ExpectedAssetActions: part(async () => (await import('../../flows/expected/asset-actions')).ExpectedAssetActions),
-  FailedMessageDialog: part(async () => (await import('../../flows/client/failed-message-dialog')).FailedMessageDialog),
+  FailedMessageDialog: part(
+    async () => (await import('../../flows/failures/failed-message-dialog')).FailedMessageDialog,
+  ),
+  FailureActions: part(async () => (await import('../../flows/failures/failure-actions')).FailureActions),
+  FailureTrouble: part(async () => (await import('../../flows/failures/failure-trouble')).FailureTrouble),
+  KeepButton: part(async () => (await import('../../flows/failures/keep-button')).KeepButton),
   LossActions: part(async () => (await import('../../flows/loss-actions')).LossActions),
   MetaActions: part(async () => (await import('../../flows/actions')).MetaActions),
   ReplicaActions: part(async () => (await import('../../flows/replica-actions')).ReplicaActions),

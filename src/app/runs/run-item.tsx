@@ -68,7 +68,7 @@ export function RunItem({ run, isStale, onResume, onLeave }: RunItemProps) {
         {hasSteps && phaseOfRun(run) === 'idle' && controls.length > 0 && (
           <Button onClick={onResume}>{t('runs:resume')}</Button>
         )}
-        {isAllowed && task.kind === 'verification' && (
+        {isAllowed && (task.kind === 'verification' || task.kind === 'resend') && (
           <Button onClick={onResume}>{t(phaseOfRun(run) === 'idle' ? 'runs:resume' : 'verify:results')}</Button>
         )}
         {isAllowed && screen !== null && phaseOfRun(run) !== 'over' && (
@@ -129,6 +129,7 @@ function titleOf(t: Translate, task: RunTask): string {
   if (task.kind === 'streamScale') return t('runs:title.streamScale', { replicas: task.replicas });
   if (task.kind === 'spread') return t('spread:title');
   if (task.kind === 'verification') return t('verify:title');
+  if (task.kind === 'resend') return t(task.target === null ? 'failures:sendTitle' : 'failures:replayTitle');
   if (isBulk(task)) return t(`bulk:title.${task.kind}`, { server: name });
   if (task.kind === 'leaders') return t(task.server ? 'leaders:awayTitle' : 'leaders:balanceTitle', { server: name });
   if (task.kind === 'maintenance')
@@ -138,7 +139,8 @@ function titleOf(t: Translate, task: RunTask): string {
 
 function describeProgress(t: Translate, { task, progress: { done, of } }: Run): string {
   if (task.kind === 'maintenance') return t('runs:stepsSeen', { done, of });
-  if (task.kind === 'streamingMove' || task.kind === 'publishMany') return t('runs:messages', { done, of });
+  if (task.kind === 'streamingMove' || task.kind === 'publishMany' || task.kind === 'resend')
+    return t('runs:messages', { done, of });
   const format = isJob(task) ? formatBytes : formatCount;
   return t('runs:progress', { done: format(done), of: format(Math.max(of, done)) });
 }

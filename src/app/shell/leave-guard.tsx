@@ -30,9 +30,9 @@ function useRunsAsWork() {
   const isDriven = home === 'worker' && !sessionLost && health !== 'restarting' && health !== 'stopped';
   useEffect(() => {
     const active = runs.filter((run) => isDriven && phaseOfRun(run) === 'active');
-    const ends = active.flatMap(({ task }) => {
+    const ends = active.flatMap(({ task, account: ofRun }) => {
       if (isJob(task) || task.kind === 'maintenance') return [];
-      const account = 'choices' in task ? task.choices.account : null;
+      const account = 'choices' in task ? task.choices.account : task.kind === 'resend' ? ofRun : null;
       return beginWork({
         kind: isBulk(task) || task.kind === 'spread' || task.kind === 'peerChange' ? 'streams' : task.kind,
         name: nameOfTask(task),

@@ -100,13 +100,14 @@ export const navItems: readonly NavItem[] = navGroups.flat();
 
 /** A screen that has a shortcut and is listed in the palette. */
 export interface Destination extends Pick<NavItem, 'key' | 'href'> {
-  readonly screen: Screen | 'access' | 'expected';
+  readonly screen: Screen | 'access' | 'expected' | 'failed';
 }
 
 export const destinations: readonly Destination[] = [
   ...navItems,
   { screen: 'access', key: 'c', href: paths.access },
   { screen: 'expected', key: 'e', href: paths.expected },
+  { screen: 'failed', key: 'h', href: paths.failed },
 ];
 
 const tabScreens = ['overview', 'streams', 'servers', 'lag', 'consumers'] as const satisfies readonly Screen[];

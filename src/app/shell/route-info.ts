@@ -33,6 +33,7 @@ type SubScreen =
   | 'rolling-restart'
   | 'restore'
   | 'expected'
+  | 'failed'
   | 'access'
   | (typeof streamParts)[number]
   | (typeof consumerParts)[number];
@@ -52,6 +53,8 @@ export function parseRoute(pathname: string): RouteInfo {
     case 'restore':
     case 'expected':
       return { cluster, screen: 'streams', rest: [], part: screen };
+    case 'failed':
+      return { cluster, screen: 'consumers', rest: [], part: screen };
     case 'access':
       return { cluster, screen: 'accounts', rest: [], part: screen };
     case 'rolling-restart':

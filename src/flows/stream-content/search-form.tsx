@@ -1,3 +1,4 @@
+import { useReplay } from './use-replay';
 import { useState } from 'react';
 import { maxSearchTextLength, rangeCost, type RangeArgs } from '../../domain/account/queries/message-search';
 import type { SequenceRange, StreamFacts } from '../../domain/account/queries/messages';
@@ -33,6 +34,7 @@ export function SearchForm({ stream, filter, state, isStale, onSearch, onSave }:
   const [text, setText] = useState('');
   const [matchCase, setMatchCase] = useState(false);
   const { ends, isReversed, isValid, preview, current } = useRange(stream, state);
+  const replay = useReplay();
   const [starting, setStarting] = useState<'asking' | PageLoadError | null>(null);
   const start = async (run: (range: RangeArgs) => void) => {
     if (starting === 'asking') return;
@@ -88,6 +90,11 @@ export function SearchForm({ stream, filter, state, isStale, onSearch, onSave }:
           <Button disabled={!canRead} onClick={() => void start((latest) => onSave({ range: latest, search: null }))}>
             {t('messages:save.range')}
           </Button>
+          {replay && (
+            <Button disabled={!canRead} onClick={() => void start((latest) => replay(latest, null))}>
+              {t('failures:replayRange')}
+            </Button>
+          )}
           <p className="type-small text-text-2" data-testid="range-cost">
             {starting === 'asking'
               ? t('messages:find.starting')

@@ -1,3 +1,4 @@
+import { useReplay } from './use-replay';
 import { useMemo, type ReactNode } from 'react';
 import type { SearchText } from '../../domain/account/bodies/find-text';
 import {
@@ -32,6 +33,7 @@ interface SearchRunProps {
 export function SearchRun({ request, onSearch, onSave, children }: SearchRunProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
+  const replay = useReplay();
   const { range, text, matchCase } = request;
   const run = useRangeRun<SearchStep, SearchFindings>(() => ({
     range,
@@ -82,6 +84,19 @@ export function SearchRun({ request, onSearch, onSave, children }: SearchRunProp
             onClick={() => onSave({ range, search: { sequences: matches.map(({ seq }) => seq), isComplete } })}
           >
             {t('messages:save.matches')}
+          </Button>
+        )}
+        {state !== 'running' && matches.length > 0 && replay && (
+          <Button
+            size="small"
+            onClick={() =>
+              replay(
+                range,
+                matches.map(({ seq }) => seq),
+              )
+            }
+          >
+            {t('failures:replayMatches')}
           </Button>
         )}
       </RunStatus>

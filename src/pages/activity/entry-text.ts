@@ -42,12 +42,16 @@ function describeOperationOutcome(t: Translate, outcome: Outcome): Described {
   return { tone: 'crit', text };
 }
 
-function describeTally(t: Translate, { messages, bytes, sequences, purged }: OperationTally): readonly string[] {
+function describeTally(
+  t: Translate,
+  { messages, bytes, sequences, purged, removed }: OperationTally,
+): readonly string[] {
   const [from = '', to = ''] = sequences?.map(String) ?? [];
   const isSingle = sequences !== undefined && from === to;
   return [
     purged !== undefined && t('audit:tally.purged', { count: purged }),
     messages !== undefined && !isSingle && t('audit:tally.messages', { count: messages }),
+    removed !== undefined && t('audit:tally.removed', { count: removed }),
     bytes !== undefined && formatBytes(bytes),
     sequences !== undefined &&
       (isSingle ? t('audit:tally.sequence', { from }) : t('audit:tally.sequences', { from, to })),

@@ -7,7 +7,7 @@ import { useCluster } from '../../state/cluster/use-rows';
 import { useConsumerList } from '../../state/cluster/use-trends';
 import { searchChoice, searchText, useClusterKey, usePageSearch } from '../../state/use-page-search';
 import { paths } from '../../text/paths';
-import { Button } from '../../ui/button';
+import { Button, ButtonLink } from '../../ui/button';
 import { Chip } from '../../ui/chip';
 import { sortOf, sortText } from '../../ui/data-table/column';
 import { DataTable } from '../../ui/data-table/data-table';
@@ -98,6 +98,7 @@ export function ConsumersPage() {
             ]}
             onValue={(value) => set({ state: value })}
           />
+          <ButtonLink href={paths.failed(key, { account })}>{t('failures:title')}</ButtonLink>
         </>
       }
     >

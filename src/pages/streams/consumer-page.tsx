@@ -39,7 +39,7 @@ import { ConsumerPace } from './consumer-pace';
 import { ConsumerReplicasPanel } from './consumer-replicas-panel';
 import { ConsumerPaused, ConsumerPositions, ConsumerStats } from './consumer-state';
 import { DeletionNote } from './deletion-note';
-import { FailedMessagesPanel } from './failed-messages-panel';
+import { FailedMessagesPanel } from '../failures/failed-messages-panel';
 
 /** In ms. The consumer's info is refreshed as often as the servers are polled for it. */
 const refreshIntervalMs = 2000;
@@ -218,7 +218,7 @@ function Body({ consumer, isPaused, answer }: ConsumerBodyProps) {
       {isPaused && <ConsumerPaused facts={facts} />}
       <ConsumerStats consumer={consumer} facts={facts} />
       <HoldUp consumer={consumer.key} />
-      {consumer.config?.ackPolicy !== 'none' && <FailedMessagesPanel consumer={consumer.key} />}
+      {consumer.config?.ackPolicy !== 'none' && <FailedMessagesPanel consumer={consumer} />}
       <BalancePanel stream={consumer.stream} consumer={consumer.name} isReported={consumer.pending !== null} />
       <History consumer={consumer} />
       <ConsumerReplicasPanel consumer={consumer} />

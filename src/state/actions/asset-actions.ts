@@ -1,3 +1,4 @@
+import { mayKeepFailures } from '../../contract/features/failures';
 import { runs } from '../../contract/command-rights';
 import { asks } from '../../contract/contract';
 import { mayStart } from '../../contract/job-rights';
@@ -24,6 +25,7 @@ export const streamActions = [
   { id: 'verify', label: 'verify:open', group: 'replicas', need: asks('verifyReplicas') },
   { id: 'repair', label: 'actions:repair.button', group: 'replicas', need: runs('streamScale') },
   { id: 'backup', label: 'backup:open', group: 'data', need: backsUp },
+  { id: 'keep-failed', label: 'failures:keep.open', group: 'data', need: mayKeepFailures },
   { id: 'duplicate', label: 'streams:duplicate', group: 'data', need: runs('streamCreate') },
   { id: 'purge', label: 'actions:button.streamPurge', group: 'data', need: runs('streamPurge') },
   { id: 'seal', label: 'messages:seal', group: 'final', need: runs('streamUpdate') },

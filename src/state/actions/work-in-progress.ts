@@ -14,6 +14,7 @@ export interface WorkInProgress {
     | 'leaders'
     | 'streams'
     | 'verification'
+    | 'resend'
     | 'streamingMove';
   /** The stream, server or NATS Streaming system concerned. Empty if there is no single one. */
   readonly name: string;

@@ -17,6 +17,7 @@ import removal from './en/removal';
 import effects from './en/effects';
 import evacuate from './en/evacuate';
 import expected from './en/expected';
+import failures from './en/failures';
 import findingsAccounts from './en/findings-accounts';
 import findingsConclave from './en/findings-conclave';
 import findingsExpected from './en/findings-expected';
@@ -71,6 +72,7 @@ export const pageMessages = {
   removal,
   evacuate,
   expected,
+  failures,
   'findings-accounts': findingsAccounts,
   'findings-conclave': findingsConclave,
   'findings-expected': findingsExpected,

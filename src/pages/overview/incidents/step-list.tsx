@@ -1,3 +1,5 @@
+import { consumerPlace } from '../../../domain/base/ids';
+import { fullName } from '../../../text/name-label';
 import { subjectOf } from '../../../domain/actions/commands/subject';
 import { useFlows } from '../../../state/flows';
 import { useHasProvider } from '../../../state/sign-in/use-tenant';
@@ -92,6 +94,12 @@ function Control({ aid, isNamed }: { readonly aid: StepAid; readonly isNamed: bo
     return (
       <a href={paths.subject(cluster, aid.part)} className={link}>
         <Name text={aid.name} />
+      </a>
+    );
+  if (aid.kind === 'failures')
+    return (
+      <a href={paths.failedOf(cluster, aid.consumer)} className={`${link} wrap-anywhere`}>
+        {withLabel(t('failures:title'), fullName(consumerPlace(aid.consumer).name))}
       </a>
     );
   if (aid.kind === 'replace') return ReplaceLink && <ReplaceLink server={targetText(aid.target)} />;

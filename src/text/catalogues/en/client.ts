@@ -80,6 +80,7 @@ export default {
     evacuation: 'Evacuation of {{name}}: moves in progress will continue, but no new ones will start.',
     streams: 'An action on several streams: those already changed will stay changed.',
     leaders: 'Moving leaders: those already moved will stay where they are.',
+    resend: 'Sending messages again: the rest will not be sent, and the outcomes will be forgotten.',
     verification: 'Verifying replicas: the results so far will remain.',
     streamingMove: 'Move of {{name}} to JetStream: messages already copied will remain, and you can continue later.',
     stay: 'Keep running',

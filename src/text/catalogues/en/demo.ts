@@ -83,10 +83,11 @@ export default {
     },
     'failing-message': {
       title: 'Send a message that always fails',
-      body: 'A payment arrives whose amount is a text, so the payment service rejects it every three seconds. After about 90 seconds, Conclave warns that the ack floor of the consumer “charging” is stuck.',
-      mending: 'When the payment service terminates the message, the warning ends within about a minute.',
+      body: 'A payment arrives whose amount is a text, so the payment service rejects it every three seconds. After about 90 seconds, Conclave warns that the ack floor of the consumer “charging” is stuck. A minute later, the message reaches max_deliver and is listed under Failed messages.',
+      mending:
+        'Once the service is fixed, it accepts the next delivery. If the message has failed by then, send it again from the consumer’s page.',
       cause: 'Send the message',
-      mend: 'Terminate the message',
+      mend: 'Fix the payment service',
       link: 'Watch the consumer',
     },
     'damaged-replica': {

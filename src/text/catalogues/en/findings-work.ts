@@ -353,7 +353,7 @@ export default {
       'Recently failed messages of {{name}}: at least {{failed}}, the latest at {{last}} or before. Its max_deliver is {{deliveries}}. Latest known sequences: {{sequences}}',
     risk: 'These messages were not acknowledged, and are not delivered again.',
     steps:
-      'Open Failed messages on the consumer’s page. It lists them if Conclave receives the account’s advisories.\nFind in the clients’ logs why they failed.\nOnce that is fixed, publish them again.',
+      'Read the failed messages. They are listed if Conclave receives the account’s advisories.\nFind in the clients’ logs why they failed.\nOnce that is fixed, choose Send again in that list, or dismiss the messages.',
     avoid: 'Do not purge the stream: it may still hold the failed messages.',
   },
   consumerThreshold: {

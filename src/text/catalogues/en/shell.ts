@@ -63,6 +63,7 @@ export default {
     edit: 'Edit',
     create: 'New',
     restore: 'Restore',
+    failed: 'Failed messages',
     expected: 'Expected assets',
   },
   responding: '{{have}}/{{of}} responding',

@@ -73,6 +73,7 @@ export default {
     evacuation: '迁空 {{name}}：进行中的迁移会继续，但不再开始新的迁移。',
     streams: '对多个流的操作：已更改的流保持更改。',
     leaders: '迁移领导者：已迁移的领导者保持不变。',
+    resend: '重新发送消息：其余消息不会发送，结果也不会保留。',
     verification: '校验副本：已有的结果会保留。',
     streamingMove: '将 {{name}} 迁移到 JetStream：已复制的消息会保留，之后可以继续。',
     stay: '继续运行',

@@ -82,10 +82,10 @@ export default {
     },
     'failing-message': {
       title: '发送一条总是失败的消息',
-      body: '一笔付款的金额是文本，因此支付服务每三秒拒绝它一次。大约 90 秒后，Conclave 会警告消费者“charging”的确认下限停滞不前。',
-      mending: '支付服务终止这条消息后，警告在大约一分钟内解除。',
+      body: '一笔付款的金额是文本，因此支付服务每三秒拒绝它一次。大约 90 秒后，Conclave 会警告消费者“charging”的确认下限停滞不前。再过一分钟，该消息达到 max_deliver，并列在“失败消息”中。',
+      mending: '修复后，支付服务会接受下一次投递。如果消息此时已经失败，请在消费者页面重新发送。',
       cause: '发送消息',
-      mend: '终止消息',
+      mend: '修复支付服务',
       link: '查看消费者',
     },
     'damaged-replica': {

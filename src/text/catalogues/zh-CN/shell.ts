@@ -60,6 +60,7 @@ export default {
     edit: '编辑',
     create: '新建',
     restore: '恢复',
+    failed: '失败消息',
     expected: '预期资源',
   },
   responding: '{{have}}/{{of}} 有响应',

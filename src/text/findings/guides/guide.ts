@@ -1,5 +1,5 @@
 import type { Command, PeerTarget } from '../../../domain/actions/commands/command';
-import type { ServerName, StreamKey } from '../../../domain/base/ids';
+import type { ServerName, StreamKey, ConsumerKey } from '../../../domain/base/ids';
 import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import type { ClusterPart } from '../../../domain/cluster/model/cluster-part';
@@ -21,6 +21,8 @@ export type StepAid =
   /** A link to the replacement of a server that is down. */
   | { readonly kind: 'replace'; readonly target: PeerTarget }
   | { readonly kind: 'screen'; readonly screen: GuideScreen }
+  /** A link to the failed messages of a consumer. */
+  | { readonly kind: 'failures'; readonly consumer: ConsumerKey }
   /** A link to an entry of the activity. */
   | { readonly kind: 'event'; readonly id: string }
   /** A link to the page of a server, stream or consumer. */

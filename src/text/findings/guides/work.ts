@@ -53,7 +53,7 @@ export const workGuides: Guides<(typeof workCodes)[number]> = {
   ],
   ackFloorStuck: (finding) => [subjectConsumers(finding).flatMap((one) => consumerCli('consumer info', one))],
   consumerBehind: onItsPage,
-  consumerMaxDeliver: onItsPage,
+  consumerMaxDeliver: (finding) => [subjectConsumers(finding).map((consumer) => ({ kind: 'failures', consumer }))],
   streamNoLimit: thenOnItsPage,
   streamSingleReplica: (finding) => [[], replicated(finding)],
   replicasRemoved(finding) {

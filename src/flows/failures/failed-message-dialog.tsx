@@ -1,0 +1,64 @@
+import { ok } from '../../lib/result';
+import { MessageContent } from '../stream-content/message-reader';
+import { Notice } from '../../ui/notice';
+import { Status } from '../../widgets/status';
+import { KeyValues } from '../../ui/key-values';
+import { RepublishLink } from '../client/republish-link';
+import { formatCount } from '../../text/format';
+import { Dialog } from '../../ui/dialog';
+import { describeReason, describeHandling, failureStatus } from '../../widgets/failure-text';
+import { maxClockSkew } from '../../domain/failures/follow-model';
+import { useAccountQuery } from '../../state/account/use-account-query';
+import { placeOfContents, isKeptCopyOf } from '../../domain/failures/keep-stream';
+import { useTranslation } from '../../ui/translate';
+import type { TrackedMessage } from '../../domain/failures/tracked-message';
+interface FailedMessageDialogProps {
+  readonly failure: TrackedMessage;
+  readonly onClose: () => void;
+}
+
+/** Shows a failed message in full, from the stream that keeps it or else from its own, and what has become of it. */
+export function FailedMessageDialog({ failure, onClose }: FailedMessageDialogProps) {
+  const { t } = useTranslation();
+  const { stream, seq } = placeOfContents(failure);
+  const isGone = failure.isRemoved && failure.kept === null;
+  const answer = useAccountQuery(
+    'message',
+    { stream, at: { kind: 'sequence', seq } },
+    { keep: false, enabled: !isGone },
+  );
+  const stored = !isGone && answer?.ok === true ? answer.value : null;
+  const isAnother =
+    stored !== null &&
+    (failure.kept === null ? stored.time > (failure.time ?? Infinity) + maxClockSkew : !isKeptCopyOf(failure, stored));
+  const facts = [
+    { label: t('failures:by.reason'), value: describeReason(t, failure) },
+    { label: t('failures:handling'), value: describeHandling(t, failure) },
+  ].filter(({ value }) => value !== '');
+  return (
+    <Dialog
+      place="wide"
+      title={t('failures:message', { sequence: formatCount(failure.sequence) })}
+      closeLabel={t('ui:close')}
+      onClose={onClose}
+      actions={
+        stored !== null &&
+        !isAnother &&
+        !failure.isRemoved && <RepublishLink stream={failure.stream} seq={failure.sequence} />
+      }
+    >
+      <div className="flex flex-col gap-4" data-testid="reader" aria-live="polite">
+        <KeyValues
+          items={[{ label: t('streams:state'), value: <Status {...failureStatus(t, failure)} /> }, ...facts]}
+        />
+        {isAnother ? (
+          <Notice tone="unknown" title={t('failures:replaced')}>
+            {t('failures:replacedBody')}
+          </Notice>
+        ) : (
+          <MessageContent stream={stream} seq={seq} answer={isGone ? ok(null) : answer} />
+        )}
+      </div>
+    </Dialog>
+  );
+}

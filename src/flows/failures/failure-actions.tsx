@@ -1,0 +1,83 @@
+import { describeQueryFailure } from '../client/failure-text';
+import { GuardedButton } from '../guard/guarded-button';
+import { Button } from '../../ui/button';
+import { renewFailures } from '../../state/cluster/use-failures';
+import type { FailureState } from '../../domain/cluster/model/failure-state';
+import type { OpError } from '../../domain/session/access/errors';
+import { useOpenCommand } from '../open-command';
+import { useEngine } from '../../state/engine/engine-context';
+import { useTranslation } from '../../ui/translate';
+import { type FailureSelection, type FailureListing, maxSelectedFailures } from '../../domain/failures/listing';
+import { useState } from 'react';
+
+export interface FailureActionsProps {
+  readonly selection: FailureSelection;
+  /** Of the selection's filter. */
+  readonly listing: FailureListing;
+  /** `false`: the listing is out of date or incomplete, so its numbers are not those of the selection. */
+  readonly isCurrent: boolean;
+  readonly onDone: () => void;
+}
+
+/** Sends again or dismisses the ticked messages, or else all that the list's filter leaves. */
+export function FailureActions({ selection, listing, isCurrent, onDone }: FailureActionsProps) {
+  const { t } = useTranslation();
+  const engine = useEngine();
+  const open = useOpenCommand();
+  const [error, setError] = useState<OpError | null>(null);
+  const { filter, only } = selection;
+  const inStates = (...states: readonly FailureState[]) =>
+    only?.length ??
+    states.filter((one) => (filter.state ?? one) === one).reduce((sum, one) => sum + listing.states[one], 0);
+  // Those that may have arrived, or were dismissed, are sent only if their state is chosen.
+  const sendable = inStates(
+    'waiting',
+    'failedAgain',
+    ...(filter.state === null ? [] : (['unknown', 'dismissed'] as const)),
+  );
+  const isDismissed = filter.state !== 'dismissed';
+  const changeable = isDismissed
+    ? inStates('waiting', 'failedAgain', 'sentAgain', 'unknown', 'gone')
+    : inStates('dismissed');
+  const change = isDismissed ? 'dismiss' : 'reopen';
+  const tooMany =
+    (only?.length ?? 0) > maxSelectedFailures ? t('failures:tooManyTicked', { max: maxSelectedFailures }) : undefined;
+  const refused = tooMany ?? (isCurrent || only !== null ? undefined : t('failures:notCurrent'));
+
+  const dismiss = async () => {
+    const answer = await engine.request('dismissFailures', { ...selection, until: listing.at, isDismissed });
+    setError(answer.ok ? null : answer.error);
+    renewFailures();
+    if (answer.ok) onDone();
+  };
+  return (
+    <>
+      {sendable > 0 && (
+        <Button
+          look="primary"
+          refused={refused}
+          onClick={() => open({ resend: { kind: 'failures', ...selection }, onClose: onDone })}
+        >
+          {t(only === null ? 'failures:sendAll' : 'failures:sendTicked', { count: sendable })}
+        </Button>
+      )}
+      {changeable > 0 && filter.run === null && (
+        <GuardedButton
+          refused={refused}
+          question={() => ({
+            action: isDismissed ? 'failuresDismiss' : 'failuresReopen',
+            summary: t(`failures:${change}Question`, { count: changeable }),
+          })}
+          onConfirm={() => void dismiss()}
+        >
+          {t(`failures:${change}`, { count: changeable })}
+        </GuardedButton>
+      )}
+      {error !== null && (
+        <p role="alert" className="text-warn-ink">
+          {describeQueryFailure(t, error)}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,147 @@
+import { type AccountId, accountInKey } from '../../domain/base/ids';
+import { MissingAccess } from '../access/missing-access';
+import { ResendProgress } from './resend-progress';
+import { FailureTrouble } from './failure-trouble';
+import { joinSentences } from '../../text/locale';
+import { type RunDialogProps, RunDialog } from '../run-dialog';
+import { describeResendPlan, type PlanSentence } from './plan-text';
+import { useRuns, controlRun } from '../../state/actions/use-runs';
+import { useResend } from './use-resend';
+import { useThrottled } from '../../ui/use-throttled';
+import { type TypedTarget, targetOf, TargetFields, ResendFields } from './resend-fields';
+import { useMayRemove } from '../../state/sign-in/use-person';
+import { useEngine } from '../../state/engine/engine-context';
+import { useTranslation } from '../../ui/translate';
+import type { DurationMs } from '../../domain/base/time';
+import { type Run, phaseOfRun } from '../../domain/runs/run';
+import {
+  type ResendSource,
+  type ResendChoices,
+  defaultResendRate,
+  type ResendPlan,
+  type ReplayTarget,
+} from '../../domain/failures/resend';
+import { useState } from 'react';
+
+export interface ResendDialogProps {
+  /** The messages to plan for, or a run to follow and perhaps to resume. */
+  readonly of: Exclude<ResendSource, { readonly kind: 'rest' }> | { readonly kind: 'run'; readonly run: Run };
+  readonly onClose: () => void;
+}
+
+/** Each new target has all messages read again (ms). */
+const typingPause: DurationMs = 600;
+
+/** Plans sending failed messages again, or a replay, and then follows its run. What a run leaves gets a new plan. */
+export function ResendDialog({ of, onClose }: ResendDialogProps) {
+  const { t } = useTranslation();
+  const engine = useEngine();
+  const mayRemove = useMayRemove();
+  const task = of.kind === 'run' && of.run.task.kind === 'resend' ? of.run.task : null;
+  const isReplay = of.kind === 'replay' || task?.target != null;
+  const [runId, setRunId] = useState(of.kind === 'run' ? of.run.id : null);
+  const [isPlanning, setPlanning] = useState(of.kind !== 'run');
+  const [typed, setTyped] = useState<TypedTarget>({ kind: 'original', subject: '', header: '' });
+  const [choices, setChoices] = useState<ResendChoices>({
+    isDirect: task?.isDirect ?? false,
+    removesOriginals: mayRemove && !isReplay && (task?.removesOriginals ?? true),
+    rate: task === null ? defaultResendRate : task.rate,
+  });
+  const settled = useThrottled(typed, typingPause);
+  const source = isPlanning ? sourceOf(of, runId, targetOf(settled)) : null;
+  const { planning, trouble, isBusy, start } = useResend(source, choices);
+  const run = useRuns().find(({ id }) => id === runId);
+  const plan = planning?.kind === 'ready' ? planning.plan : null;
+  const sentences = plan === null ? [] : describeResendPlan(t, plan, choices);
+  const isActive = run === undefined || phaseOfRun(run) === 'active';
+
+  function startButton({ basis, messages, dueRemovals, needsConnection }: ResendPlan): RunDialogProps['start'] {
+    if (needsConnection.length > 0 || (messages + dueRemovals === 0 && runId === null)) return null;
+    const confirm = async () => {
+      const started = await start(basis);
+      if (started === null) return;
+      setRunId(started);
+      setPlanning(false);
+    };
+    return {
+      children:
+        messages === 0
+          ? t('failures:start.finish')
+          : t(isReplay ? 'failures:start.replay' : 'failures:start.send', { count: messages }),
+      refused: isBusy || settled !== typed ? t('failures:planning') : undefined,
+      question: () => ({
+        action: isReplay ? 'messagesReplay' : 'failuresResend',
+        summary: joinSentences(sentences.map(({ text }) => text)),
+      }),
+      onConfirm: () => void confirm(),
+    };
+  }
+
+  return (
+    <RunDialog
+      title={t(isReplay ? 'failures:replayTitle' : 'failures:sendTitle')}
+      stage={isPlanning ? 'plan' : isActive ? 'running' : 'ended'}
+      start={plan && startButton(plan)}
+      again={
+        !isPlanning && run && phaseOfRun(run) === 'idle'
+          ? { label: t('runs:resume'), isNext: true, plan: () => setPlanning(true) }
+          : null
+      }
+      controls={isPlanning ? [] : (run?.controls ?? [])}
+      onControl={(control) => void (run && controlRun(engine, run, control))}
+      onClose={onClose}
+    >
+      {isPlanning ? (
+        <div className="flex flex-col gap-4" data-testid="resend-plan" data-state={planning?.kind ?? 'none'}>
+          <p className="text-text-2">{t(isReplay ? 'failures:replayLead' : 'failures:sendLead')}</p>
+          {of.kind === 'replay' && runId === null && <TargetFields typed={typed} onChange={setTyped} />}
+          {plan !== null && (
+            <ResendFields plan={plan} choices={choices} onChange={(change) => setChoices({ ...choices, ...change })} />
+          )}
+          {trouble !== null && <FailureTrouble trouble={trouble} accounts={accountsOf(of)} />}
+          {source !== null && trouble === null && plan === null && (
+            <p role="status">
+              {planning?.kind === 'reading'
+                ? t('failures:reading', { done: planning.done, of: planning.of })
+                : t('failures:planning')}
+            </p>
+          )}
+          {plan !== null && <PlanSummary plan={plan} sentences={sentences} />}
+        </div>
+      ) : (
+        run && <ResendProgress run={run} isReplay={isReplay} onLeave={onClose} />
+      )}
+    </RunDialog>
+  );
+}
+
+function PlanSummary({ plan, sentences }: { readonly plan: ResendPlan; readonly sentences: readonly PlanSentence[] }) {
+  const { t } = useTranslation();
+  return (
+    <section className="flex flex-col gap-2" aria-live="polite">
+      <h3 className="type-label text-text-3">{t('failures:plan.title')}</h3>
+      {plan.messages === 0 && <p className="type-strong">{t('failures:plan.nothing')}</p>}
+      <ul className="flex list-disc flex-col gap-1 pl-5 wrap-anywhere marker:text-text-3 empty:hidden">
+        {sentences.map(({ text, isWarning }, index) => (
+          <li key={index} className={isWarning ? 'text-warn-ink' : undefined}>
+            {text}
+          </li>
+        ))}
+      </ul>
+      <MissingAccess accounts={plan.needsConnection} />
+    </section>
+  );
+}
+
+function sourceOf(of: ResendDialogProps['of'], run: string | null, target: ReplayTarget | null): ResendSource | null {
+  if (run !== null) return { kind: 'rest', run };
+  if (of.kind === 'replay') return target && { ...of, target };
+  return of.kind === 'failures' ? of : null;
+}
+
+/** The accounts that the messages are of, as far as that is known without a plan. */
+function accountsOf(of: ResendDialogProps['of']): readonly AccountId[] {
+  if (of.kind === 'replay') return [accountInKey(of.stream)];
+  if (of.kind === 'run') return of.run.account === null ? [] : [of.run.account];
+  return of.only?.map(({ account }) => account) ?? (of.filter.account === null ? [] : [of.filter.account]);
+}

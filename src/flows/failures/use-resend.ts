@@ -1,0 +1,57 @@
+import { renewFailures } from '../../state/cluster/use-failures';
+import { useRequest } from '../../state/engine/queries';
+import { randomId } from '../../lib/random-id';
+import { useEngine } from '../../state/engine/engine-context';
+import type { DurationMs } from '../../domain/base/time';
+import type { OpError } from '../../domain/session/access/errors';
+import type { ResendPlanning, ResendSource, ResendChoices, ResendTrouble } from '../../domain/failures/resend';
+import type { Result } from '../../lib/result';
+import { keepPreviousData } from '@tanstack/react-query';
+import { useState } from 'react';
+
+/** Between two requests for a plan (ms). The engine forgets a draft that is not asked for. */
+const period = { reading: 100, waiting: 2000, ready: 30_000 } as const;
+
+function periodOf(answer: Result<ResendPlanning, OpError> | undefined): DurationMs {
+  if (answer?.ok !== true || answer.value.kind === 'failed') return period.waiting;
+  if (answer.value.kind === 'reading') return period.reading;
+  const { direct, needsConnection } = answer.value.plan;
+  const mayChange = direct.some(({ offer }) => offer.kind === 'watching' || offer.kind === 'noWorker');
+  return mayChange || needsConnection.length > 0 ? period.waiting : period.ready;
+}
+
+/** Keeps the plan for sending some messages up to date, and starts its run. `null`: there is nothing to plan now. */
+export function useResend(source: ResendSource | null, choices: ResendChoices) {
+  const engine = useEngine();
+  const [draft, setDraft] = useState(randomId);
+  const [isStarting, setStarting] = useState(false);
+  const [refusal, setRefusal] = useState<ResendTrouble | OpError | null>(null);
+  const request = source === null ? undefined : { draft, source, choices };
+  const { data, isPlaceholderData, refetch } = useRequest('planResend', request, {
+    refetchInterval: ({ state }) => !isStarting && periodOf(state.data),
+    placeholderData: keepPreviousData,
+  });
+  const planning = source !== null && data?.ok === true ? data.value : null;
+  const failure = planning?.kind === 'failed' ? planning.trouble : null;
+
+  /** Resolves with the id of the run, or `null`. */
+  async function start(basis: string): Promise<string | null> {
+    if (request === undefined) return null;
+    setStarting(true);
+    const answer = await engine.request('startResend', { ...request, basis });
+    const started = answer.ok ? answer.value : answer;
+    setRefusal(started.ok ? null : started.error);
+    if (started.ok) setDraft(randomId());
+    else await refetch();
+    setStarting(false);
+    renewFailures();
+    return started.ok ? started.value : null;
+  }
+  return {
+    planning,
+    trouble: failure ?? (source !== null && data?.ok === false ? data.error : refusal),
+    /** The plan is that of earlier choices, or is being started. */
+    isBusy: isPlaceholderData || isStarting,
+    start,
+  };
+}

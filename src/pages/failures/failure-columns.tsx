@@ -1,0 +1,172 @@
+import { Button } from '../../ui/button';
+import { exportedTime } from '../../widgets/exported';
+import { When } from '../../widgets/activity/when';
+import { PreviewText } from '../../widgets/body/preview-text';
+import { Name } from '../../widgets/name';
+import { paths } from '../../text/paths';
+import { useAccountNames } from '../../state/account/use-account-names';
+import { useClusterKey } from '../../state/use-page-search';
+import { streamPlace, consumerPlace } from '../../domain/base/ids';
+import { formatCount, unknownText } from '../../text/format';
+import { failureStatus, describeReason, describeHandling } from '../../widgets/failure-text';
+import { Status } from '../../widgets/status';
+import type { Column } from '../../ui/data-table/column';
+import type { Translate } from '../../text/translator';
+import type { FailurePreview } from '../../domain/failures/listing';
+import type { TrackedMessage } from '../../domain/failures/tracked-message';
+/** A listed message, with its contents once they have been read. */
+export interface FailureRow {
+  readonly message: TrackedMessage;
+  readonly contents: FailurePreview | undefined;
+}
+
+interface FailureColumnChoice {
+  readonly hasConsumer: boolean;
+  /** `null`: this page may not read messages. */
+  readonly onRead: ((message: TrackedMessage) => void) | null;
+}
+
+export function failureColumns(
+  t: Translate,
+  { hasConsumer, onRead }: FailureColumnChoice,
+): readonly Column<FailureRow>[] {
+  return [
+    {
+      id: 'state',
+      header: t('streams:state'),
+      width: '7.5rem',
+      cell: ({ message }) => <Status {...failureStatus(t, message)} />,
+      value: ({ message }) => message.state,
+    },
+    {
+      id: 'sequence',
+      header: t('failures:sequence'),
+      width: 'minmax(5.5rem, max-content)',
+      align: 'end',
+      cell: ({ message }) => <span className="type-mono">{formatCount(message.sequence)}</span>,
+      value: ({ message }) => message.sequence,
+    },
+    ...(hasConsumer ? [consumerColumn(t)] : []),
+    ...(onRead === null ? [] : contentColumns(t)),
+    ...historyColumns(t),
+    ...(onRead === null ? [] : [readColumn(t, onRead)]),
+  ];
+}
+
+function consumerColumn(t: Translate): Column<FailureRow> {
+  return {
+    id: 'consumer',
+    header: t('failures:by.consumer'),
+    width: 'minmax(9rem, 3fr)',
+    priority: 2,
+    cell: ({ message }) => <PlaceLink stream={message.stream} consumer={message.consumer} />,
+    value: {
+      account: ({ message }) => message.account,
+      stream: ({ message }) => streamPlace(message.stream).name,
+      consumer: ({ message }) => message.consumer && consumerPlace(message.consumer).name,
+    },
+  };
+}
+
+/** Names a consumer by its stream and its own name, or only the stream of a replay. */
+export function PlaceLink({ stream, consumer }: Pick<TrackedMessage, 'stream' | 'consumer'>) {
+  const cluster = useClusterKey();
+  const nameOf = useAccountNames();
+  const place = streamPlace(stream);
+  const name = consumer && consumerPlace(consumer).name;
+  const text = [place.name, ...(name === null ? [] : [name])].join(' / ');
+  return (
+    <a
+      href={name === null ? paths.stream(cluster, place) : paths.consumer(cluster, place, name)}
+      className="truncate py-1 hover:underline"
+    >
+      <Name text={text} full={`${nameOf(place.account)} / ${text}`} />
+    </a>
+  );
+}
+
+function contentColumns(t: Translate): readonly Column<FailureRow>[] {
+  return [
+    {
+      id: 'subject',
+      header: t('messages:subject'),
+      width: 'minmax(8rem, 3fr)',
+      priority: 2,
+      names: { subject: ({ contents }) => contents?.subject ?? null },
+      cell: ({ contents }) =>
+        contents ? <Name text={contents.subject} among="subject" className="type-mono" /> : unknownText,
+      value: ({ contents }) => contents?.subject ?? null,
+    },
+    {
+      id: 'preview',
+      header: t('messages:preview'),
+      width: 'minmax(8rem, 4fr)',
+      priority: 3,
+      cell: ({ contents }) => contents && <PreviewText preview={contents.preview} />,
+      value: ({ contents }) => (contents?.preview.kind === 'text' ? contents.preview.text : null),
+    },
+  ];
+}
+
+function historyColumns(t: Translate): readonly Column<FailureRow>[] {
+  const text = (words: string) => <bdi title={words}>{words}</bdi>;
+  return [
+    {
+      id: 'deliveries',
+      header: t('failures:deliveries'),
+      width: '5.5rem',
+      align: 'end',
+      priority: 3,
+      cell: ({ message }) => formatCount(message.deliveries),
+      value: ({ message }) => message.deliveries,
+    },
+    {
+      id: 'reason',
+      header: t('failures:by.reason'),
+      width: 'minmax(10rem, 4fr)',
+      priority: 2,
+      cell: ({ message }) => text(describeReason(t, message)),
+      value: { event: ({ message }) => message.event, reason: ({ message }) => message.why },
+    },
+    {
+      id: 'time',
+      header: t('failures:time'),
+      width: '6rem',
+      priority: 2,
+      cell: ({ message }) => <When at={message.at} />,
+      value: ({ message }) => exportedTime(message.at),
+    },
+    {
+      id: 'handling',
+      header: t('failures:handling'),
+      width: 'minmax(7rem, 3fr)',
+      priority: 3,
+      isOptional: true,
+      cell: ({ message }) => text(describeHandling(t, message)),
+      value: {
+        outcome: ({ message }) => message.attempt?.outcome ?? null,
+        kept_sequence: ({ message }) => message.kept,
+        not_caught: ({ message }) => message.isMissed,
+      },
+    },
+  ];
+}
+
+function readColumn(t: Translate, onRead: (message: TrackedMessage) => void): Column<FailureRow> {
+  return {
+    id: 'read',
+    header: t('messages:message'),
+    width: '5rem',
+    align: 'end',
+    value: null,
+    cell: ({ message }) => (
+      <Button
+        size="small"
+        aria-label={t('failures:readOne', { sequence: formatCount(message.sequence) })}
+        onClick={() => onRead(message)}
+      >
+        {t('failures:read')}
+      </Button>
+    ),
+  };
+}

@@ -1,0 +1,91 @@
+import { KeepingNotes } from './keeping-notes';
+import { FailureList } from './failure-list';
+import { TableSkeleton } from '../../ui/data-table/table-skeleton';
+import { describeServiceRefusal } from '../../widgets/service-refusal';
+import { Notice } from '../../ui/notice';
+import { coverageStateOf, FailureCoverage } from './failure-coverage';
+import { useAdvisoryCoverage } from '../../state/cluster/use-activity';
+import { AccountFilter } from '../../widgets/account-filter';
+import { Button } from '../../ui/button';
+import { PlaceLink } from './failure-columns';
+import { Page } from '../../ui/page';
+import { useCluster } from '../../state/cluster/use-rows';
+import { useTranslation } from '../../ui/translate';
+import { accountId, streamKey, domainName, streamName, consumerKey, consumerName } from '../../domain/base/ids';
+import { type FailureScope, useFailureView } from './use-failure-view';
+import { searchText, usePageSearch } from '../../state/use-page-search';
+import * as v from 'valibot';
+
+const search = v.object({
+  account: searchText(''),
+  domain: searchText(''),
+  stream: searchText(''),
+  consumer: searchText(''),
+  run: searchText(''),
+});
+
+function scopeOf({ account, domain, stream, consumer, run }: v.InferOutput<typeof search>): FailureScope {
+  if (run !== '') return { run };
+  if (account === '') return {};
+  const ofAccount = { account: accountId(account) };
+  if (stream === '') return ofAccount;
+  const key = streamKey(domainName(domain), ofAccount.account, streamName(stream));
+  return { ...ofAccount, stream: key, consumer: consumer === '' ? null : consumerKey(key, consumerName(consumer)) };
+}
+
+/** Lists the failed messages of the cluster, of an account, a stream or a consumer, or the messages of one run. */
+export function FailuresPage() {
+  const { t } = useTranslation();
+  const cluster = useCluster();
+  const [address, set] = usePageSearch(search);
+  const scope = scopeOf(address);
+  const chooseAccount = (account: string) => set({ account, domain: '', stream: '', consumer: '', run: '' });
+  return (
+    <Page
+      fill
+      title={t(scope.run ? 'failures:ofRun' : 'failures:title')}
+      lead={
+        scope.stream ? (
+          <PlaceLink stream={scope.stream} consumer={scope.consumer ?? null} />
+        ) : (
+          t(scope.run ? 'failures:runLead' : 'failures:lead')
+        )
+      }
+      actions={
+        scope.run || scope.stream ? (
+          <Button onClick={() => chooseAccount('')}>{t('failures:ofAll')}</Button>
+        ) : (
+          <AccountFilter cluster={cluster} value={address.account} onValue={chooseAccount} />
+        )
+      }
+    >
+      <Listed key={JSON.stringify(scope)} scope={scope} />
+    </Page>
+  );
+}
+
+function Listed({ scope }: { readonly scope: FailureScope }) {
+  const { t } = useTranslation();
+  const view = useFailureView(scope);
+  const coverage = useAdvisoryCoverage().filter(({ account }) => (scope.account ?? account) === account);
+  const { listing, error } = view;
+  const isCovered = Boolean(scope.run) || coverageStateOf(coverage) === 'received';
+  return (
+    <>
+      {error !== null && <Notice tone="unknown" title={describeServiceRefusal(t, error) ?? t('failures:notRenewed')} />}
+      <div className="flex min-h-80 flex-1 flex-col rounded-panel border border-line bg-panel">
+        {listing === null ? (
+          error === null && <TableSkeleton label={t('model:loading')} lines={12} />
+        ) : (
+          <FailureList view={view} listing={listing} isCovered={isCovered} isWhole />
+        )}
+      </div>
+      {!scope.run && (
+        <div className="flex shrink-0 flex-col gap-2">
+          {listing !== null && <KeepingNotes listing={listing} also={scope.stream ?? null} />}
+          <FailureCoverage coverage={coverage} listing={listing} />
+        </div>
+      )}
+    </>
+  );
+}
