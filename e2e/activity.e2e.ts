@@ -117,8 +117,8 @@ test('a message that reached max_deliver is read and published again', { tag: '@
   await expect(entry(page, 'maxDeliveries')).toContainText(/APP\/JOBS\/worker.*sequence 1/);
   await entry(page, 'maxDeliveries').getByRole('link', { name: 'APP/JOBS/worker' }).click();
   const failed = (sequence: number) => page.locator(`[data-testid="failed-message"][data-sequence="${sequence}"]`);
-  await expect(failed(1)).toContainText(/2Max deliveries reached/);
-  await expect(failed(2)).toContainText(/1Message terminated · not JSON/);
+  await expect(failed(1)).toContainText(/jobs\.mail.*ada.*Max deliveries reached/);
+  await expect(failed(2)).toContainText(/garbage.*Message terminated · not JSON/);
 
   const dialog = page.getByRole('dialog');
   await page.getByRole('button', { name: 'Read message 1' }).click();
@@ -140,6 +140,20 @@ test('a message that reached max_deliver is read and published again', { tag: '@
   await expect(dialog).toContainText('No message at sequence 2');
   await expect(dialog.getByRole('link', { name: 'Edit and publish again…' })).toHaveCount(0);
   await page.keyboard.press('Escape');
+  again?.ack();
+  await failed(1).getByRole('checkbox').check();
+  await page.getByRole('button', { name: 'Send 1 selected message again…' }).click();
+  await expect(dialog).toContainText('The consumer worker gets 1 message.');
+  await expectCleanAtRest(page);
+  await dialog.getByRole('button', { name: 'Send 1 message' }).click();
+  const sentAgain = await next();
+  expect([sentAgain?.string(), sentAgain?.headers?.get('Conclave-Original-Id')]).toEqual(['{"to":"ada"}', 'job-1']);
+  await expect(page.getByTestId('resend-outcome')).toContainText('Sent again: 1');
+  sentAgain?.ack();
+  await expect(dialog).toContainText('The message was processed');
+  await page.keyboard.press('Escape');
+  await expect(failed(1)).toHaveAttribute('data-state', 'processed');
+
   await consumers.delete('JOBS', 'worker');
   await expect(page.getByTestId('deletion')).toContainText('by deployer');
 });

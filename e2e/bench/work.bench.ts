@@ -152,6 +152,9 @@ test(`main thread, ${connections} connections and a full timeline`, async ({ pag
   await measure('scrolling Activity', () => scroll(page));
   await measure('filtering Activity', () => page.keyboard.type('/guess-99', { delay: 100 }));
   await expect(page.getByTestId('activity')).toHaveCount(10);
+  await measure('opening Failed messages', () =>
+    goTo(page, 'failed').then(() => shows(page, '[data-testid="failed-message"]')),
+  );
 });
 
 /** For each number: a refused sign-in, an election, a new stream, a deleted consumer and a failed message. */

@@ -11,6 +11,7 @@ export const mainPages = {
   'stream-replicas': ['streams/ORDERS/ORDERS/replicas', '[data-testid="raft-lane"]'],
   consumer: ['streams/ORDERS/ORDERS/consumers/billing', '[data-testid="consumer-title"]'],
   consumers: ['consumers', '[data-testid="consumer-row"]'],
+  failed: ['failed', '[data-testid="failed-count"]'],
   expected: ['expected', '[data-testid="expected-none"], [data-testid="expected-row"]'],
   kv: ['kv', 'main:has([href$="/create/kv"]) [role="grid"]'],
   objects: ['objects', 'main:has([href$="/create/objects"]) [role="grid"]'],

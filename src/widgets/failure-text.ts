@@ -18,8 +18,8 @@ export const failureMarks: Readonly<Record<FailureState, HealthMark>> = {
 
 /** A message of a replay has reached its goal once it is stored, because no consumer is waiting for it. */
 export function failureStatus(t: Translate, { state, consumer, attempt }: TrackedMessage) {
-  if (consumer === null && attempt?.outcome === 'stored') return { mark: 'ok', word: t('failures:stored') } as const;
-  return { mark: failureMarks[state], word: t(`failures:state.${state}`) };
+  const isReplayed = consumer === null && attempt?.outcome === 'stored';
+  return { mark: isReplayed ? 'ok' : failureMarks[state], word: t(`failures:state.${state}`) } as const;
 }
 
 export function describeReason(t: Translate, { event, why }: Pick<TrackedMessage, 'event' | 'why'>): string {

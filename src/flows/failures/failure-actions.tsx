@@ -44,11 +44,14 @@ export function FailureActions({ selection, listing, isCurrent, onDone }: Failur
     (only?.length ?? 0) > maxSelectedFailures ? t('failures:tooManyTicked', { max: maxSelectedFailures }) : undefined;
   const refused = tooMany ?? (isCurrent || only !== null ? undefined : t('failures:notCurrent'));
 
+  const done = () => {
+    renewFailures();
+    onDone();
+  };
   const dismiss = async () => {
     const answer = await engine.request('dismissFailures', { ...selection, until: listing.at, isDismissed });
     setError(answer.ok ? null : answer.error);
-    renewFailures();
-    if (answer.ok) onDone();
+    if (answer.ok) done();
   };
   return (
     <>
@@ -56,7 +59,7 @@ export function FailureActions({ selection, listing, isCurrent, onDone }: Failur
         <Button
           look="primary"
           refused={refused}
-          onClick={() => open({ resend: { kind: 'failures', ...selection }, onClose: onDone })}
+          onClick={() => open({ resend: { kind: 'failures', ...selection }, onClose: done })}
         >
           {t(only === null ? 'failures:sendAll' : 'failures:sendTicked', { count: sendable })}
         </Button>

@@ -54,7 +54,8 @@ function describePublishing(t: Translate, planned: PlannedPublishing): readonly 
     ...receivers.slice(0, maxNamedReceivers).map(({ consumer: key, messages: count, duplicates }) => {
       const consumer = consumerText(key);
       if (duplicates === 0) return plain(t('failures:plan.receives', { count, consumer }));
-      return warning(t('failures:plan.duplicates', { count, duplicates, consumer }));
+      if (duplicates === count) return warning(t('failures:plan.duplicates', { count, consumer }));
+      return warning(t('failures:plan.someDuplicates', { messages: count, duplicates, consumer }));
     }),
     ...(others.length === 0 ? [] : [warning(t('failures:plan.others', { consumers: formatList(others) }))]),
     ...(receivers.length === 0 ? [warning(t('failures:plan.noReceiver', { stream }))] : []),

@@ -1,3 +1,4 @@
+import { Notice } from '../../ui/notice';
 import { type AccountId, accountInKey } from '../../domain/base/ids';
 import { MissingAccess } from '../access/missing-access';
 import { ResendProgress } from './resend-progress';
@@ -40,7 +41,7 @@ export function ResendDialog({ of, onClose }: ResendDialogProps) {
   const task = of.kind === 'run' && of.run.task.kind === 'resend' ? of.run.task : null;
   const isReplay = of.kind === 'replay' || task?.target != null;
   const [runId, setRunId] = useState(of.kind === 'run' ? of.run.id : null);
-  const [isPlanning, setPlanning] = useState(of.kind !== 'run');
+  const [isPlanning, setPlanning] = useState(of.kind !== 'run' || phaseOfRun(of.run) === 'idle');
   const [typed, setTyped] = useState<TypedTarget>({ kind: 'original', subject: '', header: '' });
   const [choices, setChoices] = useState<ResendChoices>({
     isDirect: task?.isDirect ?? false,
@@ -51,9 +52,11 @@ export function ResendDialog({ of, onClose }: ResendDialogProps) {
   const source = isPlanning ? sourceOf(of, runId, targetOf(settled)) : null;
   const { planning, trouble, isBusy, start } = useResend(source, choices);
   const run = useRuns().find(({ id }) => id === runId);
+  const [wasListed, setListed] = useState(false);
+  if (run !== undefined && !wasListed) setListed(true);
   const plan = planning?.kind === 'ready' ? planning.plan : null;
   const sentences = plan === null ? [] : describeResendPlan(t, plan, choices);
-  const isActive = run === undefined || phaseOfRun(run) === 'active';
+  const isActive = run === undefined ? !wasListed : phaseOfRun(run) === 'active';
 
   function startButton({ basis, messages, dueRemovals, needsConnection }: ResendPlan): RunDialogProps['start'] {
     if (needsConnection.length > 0 || (messages + dueRemovals === 0 && runId === null)) return null;
@@ -108,8 +111,10 @@ export function ResendDialog({ of, onClose }: ResendDialogProps) {
           )}
           {plan !== null && <PlanSummary plan={plan} sentences={sentences} />}
         </div>
+      ) : run === undefined ? (
+        wasListed && <Notice tone="unknown" title={t('runs:trouble.lost')} announce />
       ) : (
-        run && <ResendProgress run={run} isReplay={isReplay} onLeave={onClose} />
+        <ResendProgress run={run} isReplay={isReplay} onLeave={onClose} />
       )}
     </RunDialog>
   );

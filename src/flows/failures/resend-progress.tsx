@@ -1,3 +1,4 @@
+import { useEffect } from 'react';
 import { formatCount } from '../../text/format';
 import { Status } from '../../widgets/status';
 import { failureMarks } from '../../widgets/failure-text';
@@ -9,7 +10,7 @@ import { Notice } from '../../ui/notice';
 import { Bar } from '../../ui/bar';
 import { joinFacts, withLabel } from '../../text/locale';
 import { allFailures, type FailureListing, totalOf } from '../../domain/failures/listing';
-import { useFailures } from '../../state/cluster/use-failures';
+import { useFailures, renewFailures } from '../../state/cluster/use-failures';
 import { useClusterKey } from '../../state/use-page-search';
 import { useTranslation } from '../../ui/translate';
 import { type Run, phaseOfRun } from '../../domain/runs/run';
@@ -24,6 +25,7 @@ export function ResendProgress({ run, isReplay, onLeave }: ResendProgressProps) 
   const { t } = useTranslation();
   const cluster = useClusterKey();
   const { listing, error } = useFailures({ filter: { ...allFailures, run: run.id }, groupBy: 'consumer', offset: 0 });
+  useEffect(renewFailures, [run.state]);
   const { done, of } = run.progress;
   const progress = joinFacts([t(`runs:state.${run.state}`), t('runs:messages', { done, of })]);
   return (
@@ -58,13 +60,6 @@ function Outcomes({ listing: { states, queued, unconfirmed }, isReplay, isDone }
   const total = totalOf(states);
   const reached = isReplay ? states.sentAgain : states.processed;
   const isComplete = isDone && total > 0 && reached === total;
-  const counts = failureStates
-    .filter((state) => states[state] > 0)
-    .map((state) => {
-      const isStored = isReplay && state === 'sentAgain';
-      const word = t(isStored ? 'failures:stored' : `failures:state.${state}`);
-      return { state, mark: isStored ? 'ok' : failureMarks[state], word } as const;
-    });
   const skipped = isDone ? states.waiting - queued : 0;
   return (
     <div
@@ -80,11 +75,16 @@ function Outcomes({ listing: { states, queued, unconfirmed }, isReplay, isDone }
         />
       ) : (
         <ul className="flex flex-col gap-1">
-          {counts.map(({ state, mark, word }) => (
-            <li key={state}>
-              <Status mark={mark} word={withLabel(word, formatCount(states[state]))} />
-            </li>
-          ))}
+          {failureStates
+            .filter((state) => states[state] > 0)
+            .map((state) => (
+              <li key={state}>
+                <Status
+                  mark={isReplay && state === 'sentAgain' ? 'ok' : failureMarks[state]}
+                  word={withLabel(t(`failures:state.${state}`), formatCount(states[state]))}
+                />
+              </li>
+            ))}
         </ul>
       )}
       {!isReplay && states.sentAgain > 0 && <p className="text-text-2">{t('failures:run.awaited')}</p>}

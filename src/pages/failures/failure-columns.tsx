@@ -1,3 +1,4 @@
+import type { NameKind } from '../../ui/names/name-scope';
 import { Button } from '../../ui/button';
 import { exportedTime } from '../../widgets/exported';
 import { When } from '../../widgets/activity/when';
@@ -22,13 +23,15 @@ export interface FailureRow {
 
 interface FailureColumnChoice {
   readonly hasConsumer: boolean;
+  /** The messages of a replay have not failed. */
+  readonly hasFailure: boolean;
   /** `null`: this page may not read messages. */
   readonly onRead: ((message: TrackedMessage) => void) | null;
 }
 
 export function failureColumns(
   t: Translate,
-  { hasConsumer, onRead }: FailureColumnChoice,
+  { hasConsumer, hasFailure, onRead }: FailureColumnChoice,
 ): readonly Column<FailureRow>[] {
   return [
     {
@@ -43,12 +46,14 @@ export function failureColumns(
       header: t('failures:sequence'),
       width: 'minmax(5.5rem, max-content)',
       align: 'end',
+      ...(onRead !== null && { priority: 3 }),
       cell: ({ message }) => <span className="type-mono">{formatCount(message.sequence)}</span>,
       value: ({ message }) => message.sequence,
     },
-    ...(hasConsumer ? [consumerColumn(t)] : []),
+    ...(hasConsumer && hasFailure ? [consumerColumn(t)] : []),
     ...(onRead === null ? [] : contentColumns(t)),
-    ...historyColumns(t),
+    ...(hasFailure ? historyColumns(t) : []),
+    noteColumn(t),
     ...(onRead === null ? [] : [readColumn(t, onRead)]),
   ];
 }
@@ -57,9 +62,10 @@ function consumerColumn(t: Translate): Column<FailureRow> {
   return {
     id: 'consumer',
     header: t('failures:by.consumer'),
-    width: 'minmax(9rem, 3fr)',
+    width: 'minmax(8rem, 3fr)',
     priority: 2,
-    cell: ({ message }) => <PlaceLink stream={message.stream} consumer={message.consumer} />,
+    names: { other: ({ message }) => placeText(message) },
+    cell: ({ message }) => <PlaceLink stream={message.stream} consumer={message.consumer} among="other" />,
     value: {
       account: ({ message }) => message.account,
       stream: ({ message }) => streamPlace(message.stream).name,
@@ -68,19 +74,25 @@ function consumerColumn(t: Translate): Column<FailureRow> {
   };
 }
 
-/** Names a consumer by its stream and its own name, or only the stream of a replay. */
-export function PlaceLink({ stream, consumer }: Pick<TrackedMessage, 'stream' | 'consumer'>) {
+type FailurePlace = Pick<TrackedMessage, 'stream' | 'consumer'>;
+
+function placeText({ stream, consumer }: FailurePlace): string {
+  return [streamPlace(stream).name, ...(consumer === null ? [] : [consumerPlace(consumer).name])].join(' / ');
+}
+
+/** Leads to a consumer, or to the stream if there is none. */
+export function PlaceLink({ stream, consumer, among }: FailurePlace & { readonly among?: NameKind }) {
   const cluster = useClusterKey();
   const nameOf = useAccountNames();
   const place = streamPlace(stream);
   const name = consumer && consumerPlace(consumer).name;
-  const text = [place.name, ...(name === null ? [] : [name])].join(' / ');
+  const path = placeText({ stream, consumer });
   return (
     <a
       href={name === null ? paths.stream(cluster, place) : paths.consumer(cluster, place, name)}
-      className="truncate py-1 hover:underline"
+      className="inline-flex max-w-full min-w-0 py-1 hover:underline"
     >
-      <Name text={text} full={`${nameOf(place.account)} / ${text}`} />
+      <Name text={path} among={among} full={`${nameOf(place.account)} / ${path}`} />
     </a>
   );
 }
@@ -90,8 +102,7 @@ function contentColumns(t: Translate): readonly Column<FailureRow>[] {
     {
       id: 'subject',
       header: t('messages:subject'),
-      width: 'minmax(8rem, 3fr)',
-      priority: 2,
+      width: 'minmax(7rem, 3fr)',
       names: { subject: ({ contents }) => contents?.subject ?? null },
       cell: ({ contents }) =>
         contents ? <Name text={contents.subject} among="subject" className="type-mono" /> : unknownText,
@@ -100,7 +111,7 @@ function contentColumns(t: Translate): readonly Column<FailureRow>[] {
     {
       id: 'preview',
       header: t('messages:preview'),
-      width: 'minmax(8rem, 4fr)',
+      width: 'minmax(7rem, 4fr)',
       priority: 3,
       cell: ({ contents }) => contents && <PreviewText preview={contents.preview} />,
       value: ({ contents }) => (contents?.preview.kind === 'text' ? contents.preview.text : null),
@@ -108,22 +119,14 @@ function contentColumns(t: Translate): readonly Column<FailureRow>[] {
   ];
 }
 
+const text = (words: string) => <bdi title={words}>{words}</bdi>;
+
 function historyColumns(t: Translate): readonly Column<FailureRow>[] {
-  const text = (words: string) => <bdi title={words}>{words}</bdi>;
   return [
-    {
-      id: 'deliveries',
-      header: t('failures:deliveries'),
-      width: '5.5rem',
-      align: 'end',
-      priority: 3,
-      cell: ({ message }) => formatCount(message.deliveries),
-      value: ({ message }) => message.deliveries,
-    },
     {
       id: 'reason',
       header: t('failures:by.reason'),
-      width: 'minmax(10rem, 4fr)',
+      width: 'minmax(9rem, 4fr)',
       priority: 2,
       cell: ({ message }) => text(describeReason(t, message)),
       value: { event: ({ message }) => message.event, reason: ({ message }) => message.why },
@@ -132,24 +135,37 @@ function historyColumns(t: Translate): readonly Column<FailureRow>[] {
       id: 'time',
       header: t('failures:time'),
       width: '6rem',
-      priority: 2,
+      priority: 3,
+      isOptional: true,
       cell: ({ message }) => <When at={message.at} />,
       value: ({ message }) => exportedTime(message.at),
     },
     {
-      id: 'handling',
-      header: t('failures:handling'),
-      width: 'minmax(7rem, 3fr)',
+      id: 'deliveries',
+      header: t('failures:deliveries'),
+      width: '6.5rem',
+      align: 'end',
       priority: 3,
       isOptional: true,
-      cell: ({ message }) => text(describeHandling(t, message)),
-      value: {
-        outcome: ({ message }) => message.attempt?.outcome ?? null,
-        kept_sequence: ({ message }) => message.kept,
-        not_caught: ({ message }) => message.isMissed,
-      },
+      cell: ({ message }) => formatCount(message.deliveries),
+      value: ({ message }) => message.deliveries,
     },
   ];
+}
+
+function noteColumn(t: Translate): Column<FailureRow> {
+  return {
+    id: 'note',
+    header: t('failures:handling'),
+    width: 'minmax(6rem, 3fr)',
+    priority: 3,
+    cell: ({ message }) => text(describeHandling(t, message)),
+    value: {
+      outcome: ({ message }) => message.attempt?.outcome ?? null,
+      kept_sequence: ({ message }) => message.kept,
+      not_caught: ({ message }) => message.isMissed,
+    },
+  };
 }
 
 function readColumn(t: Translate, onRead: (message: TrackedMessage) => void): Column<FailureRow> {

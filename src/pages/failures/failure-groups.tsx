@@ -62,7 +62,7 @@ function groupColumns(
   const counted = (id: 'messages' | 'open'): Column<FailedMessageGroup> => ({
     id,
     header: t(`failures:group.${id}`),
-    width: '7rem',
+    width: id === 'open' ? '8.5rem' : '6.5rem',
     align: 'end',
     cell: (group) => formatCount(group[id]),
     value: (group) => group[id],

@@ -33,9 +33,10 @@ export function FailureTable({ listing, hasConsumer, ...table }: FailureTablePro
     () => listing.rows.map((message) => ({ message, contents: previews.get(trackedKey(message)) })),
     [listing.rows, previews],
   );
+  const hasFailure = listing.rows[0]?.consumer !== null;
   const columns = useMemo(
-    () => failureColumns(t, { hasConsumer, onRead: mayRead ? setOpened : null }),
-    [t, hasConsumer, mayRead],
+    () => failureColumns(t, { hasConsumer, hasFailure, onRead: mayRead ? setOpened : null }),
+    [t, hasConsumer, hasFailure, mayRead],
   );
   const unread = rows.filter(({ message, contents }) => contents === undefined && !message.isRemoved);
   return (

@@ -1,0 +1,55 @@
+import { expect, it } from 'vitest';
+import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
+import type { ResendPlan } from '../../domain/failures/resend';
+import { englishTranslator } from '../../text/english';
+import { describeResendPlan } from './plan-text';
+
+const streamOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
+const stream = streamOf('ORDERS');
+const receiver = (name: string, duplicates: number) => ({
+  consumer: consumerKey(stream, consumerName(name)),
+  messages: 10,
+  duplicates,
+});
+const published = {
+  stream,
+  messages: 10,
+  receivers: [receiver('billing', 0)],
+  copiedTo: [],
+  isRepublished: false,
+  displaces: 0,
+};
+const none = { direct: [], skipped: {}, removable: 0, inDoubt: 0, mayRepeat: 0, dueRemovals: 0, needsConnection: [] };
+
+function warningsOf(plan: Partial<ResendPlan>) {
+  const whole = { ...none, basis: '', messages: 10, publishing: [published], ...plan };
+  return describeResendPlan(englishTranslator(), whole, { isDirect: false, removesOriginals: true, rate: null })
+    .filter(({ isWarning }) => isWarning)
+    .map(({ text }) => text);
+}
+
+it('warns of nothing if only the failed consumer gets the messages', () => {
+  expect(warningsOf({})).toEqual([]);
+});
+
+it('warns of every other receiver, of displaced messages and of those that are left out', () => {
+  const receivers = [receiver('archive', 10), receiver('billing', 0), receiver('audit', 4)];
+  const publishing = [{ ...published, receivers, copiedTo: [streamOf('MIRROR')], isRepublished: true, displaces: 7 }];
+  expect(warningsOf({ publishing, mayRepeat: 1, skipped: { gone: 2 } })).toEqual([
+    'The consumer archive gets 10 messages a second time.',
+    'The consumer audit gets 10 messages, 4 of them a second time.',
+    'Mirrors and sources get them too, if their filters match: MIRROR.',
+    'The stream ORDERS republishes what it stores, so the subscribers of that get them too.',
+    'To make room, the limits of ORDERS may remove up to 7 stored messages.',
+    '1 message may have arrived before, and could be processed twice.',
+    '2 messages are left out: the stream no longer has the message',
+  ]);
+});
+
+it('names each consumer that gets a duplicate, however many there are', () => {
+  const names = Array.from({ length: 40 }, (_, at) => `reader-${at}-`);
+  const warnings = warningsOf({
+    publishing: [{ ...published, receivers: names.map((name) => receiver(name, 10)) }],
+  }).join();
+  expect(names.filter((name) => !warnings.includes(name))).toEqual([]);
+});
