@@ -140,6 +140,7 @@ export const guards = {
   'service/first-view': ['src/app/service/', 'src/service/*', ...within('src/ui', 'lazy-component data-table/')],
   'service/load': ['src/service/cluster-session', 'src/service/served-cluster'],
   'service/memory': ['src/service/memory', 'src/service/clusters/run-cluster', 'src/domain/cluster/assembly/streams.'],
+  'service/failures': ['src/domain/failures/', 'src/engine/modules/failures/', 'src/service/state/failure'],
   alertmanager: ['src/service/webhook/'],
   prometheus: ['src/service/metrics/', 'deploy/prometheus/'],
   'deploy/chart': ['deploy/helm/'],

@@ -250,6 +250,11 @@ export const parts = {
     what: 'The memory of the service over 20 minutes',
     ...checks('service/memory.check'),
   },
+  'service/failures': {
+    what: 'A burst of 100,000 failed messages: all are counted, listed within a second and kept across a kill (needs Linux)',
+    ...checks('service/failures.check'),
+    load: 'alone',
+  },
   alertmanager: {
     what: 'An alert fires and ends in a real Alertmanager: with clocks 5 s apart, its restart, and an upgrade of ours',
     ...checks('alertmanager.check', '--workers=5'),

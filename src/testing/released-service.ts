@@ -80,7 +80,9 @@ export async function serve(folder: string, args: readonly string[], env: NodeJS
   const setup = line.ok ? readSetup(line.value, env, { build: 'today', pagesFolder }, terminal) : line;
   const started = setup.ok ? await startService(setup.value, terminal) : setup;
   if (!started.ok) throw new Error(started.error.problem);
-  const { url, port, stateFolder, stop } = started.value;
+  const { url, port, stateFolder } = started.value;
+  let stopped: Promise<void> | undefined;
+  const stop = () => (stopped ??= started.value.stop());
   onTestFinished(stop);
   const open = (label: string, headers: Record<string, string>, query = '') =>
     openServicePage(`${url}/clusters/${label}/engine?build=today${query}`, headers, onTestFinished);
@@ -92,6 +94,7 @@ export async function serve(folder: string, args: readonly string[], env: NodeJS
   };
   return {
     stateFolder,
+    stop,
     warnings,
     open,
     ask,

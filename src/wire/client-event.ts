@@ -73,22 +73,23 @@ export function accountEvents(versionOf: (server: ServerName) => string | null) 
   return family<AccountEvent | null>('ADVISORY', (value) => {
     const event = fields(value);
     const domain = optional(event, 'domain', nameOrNull(domainName), null) ?? domainName('');
-    const head = { id: field(event, 'id', name), domain };
+    const id = field(event, 'id', name);
     const client = optional(event, 'client', clientOf, null);
     if (event['type'] === 'io.nats.jetstream.advisory.v1.api_audit') {
       const request = auditedRequest(event);
-      return request && { ...head, kind: 'request', client, ...request };
+      return request && { id, domain, kind: 'request', client, ...request };
     }
     const known = advisory(event);
     if (known.kind !== 'assetChanged' && known.kind !== 'assetEvent') return null;
-    const about = { ...head, stream: known.stream, consumer: known.consumer };
-    if (known.kind === 'assetChanged') return { ...about, kind: 'change', action: known.action };
+    const { stream, consumer } = known;
+    if (known.kind === 'assetChanged') return { id, domain, stream, consumer, kind: 'change', action: known.action };
     const why = known.why === null ? null : shortText(known.why);
     if (known.event !== 'maxDeliveries' && known.event !== 'messageTerminated')
-      return { ...about, kind: 'other', event: known.event, client, why };
+      return { id, domain, stream, consumer, kind: 'other', event: known.event, client, why };
+    const { time } = known;
     const sequence = field(event, 'stream_seq', counter);
     const deliveries = optional(event, 'deliveries', size, null);
-    return { ...about, kind: 'failedMessage', event: known.event, time: known.time, sequence, deliveries, why };
+    return { id, domain, stream, consumer, kind: 'failedMessage', event: known.event, time, sequence, deliveries, why };
   });
 }
 

@@ -101,7 +101,8 @@ export class FailureDesk {
     await deps.read({ kind: 'account', account });
     const [source, existing] = [stream, keepStreamOf(stream)].map((key) => deps.model()?.streams.get(key));
     if (existing) return { kind: isKeepStreamFor(stream, existing) ? 'done' : 'nameTaken' };
-    if (!source) return notCreated({ kind: 'aborted', reason: 'notReported' });
+    // Without its configuration, the copies might be placed where the originals may not be.
+    if (!source?.config) return notCreated({ kind: 'aborted', reason: 'notReported' });
     const { person, tenant } = page.service ?? {};
     const config = jsonText(streamRequest(keepStreamConfig(source, limits)));
     const plan = await actions.plan({ kind: 'streamCreate', account, domain, config }, tenant);

@@ -88,7 +88,7 @@ export class FailureLedger {
 
   /** Takes an advisory. The same one may arrive twice, and from a stream it may arrive long after later ones. */
   report(report: FailureReport): void {
-    const { consumer, sequence, ...facts } = report;
+    const { consumer, sequence } = report;
     if (consumer.length > maxConsumerKeyLength || this.knows(report)) return;
     const known = this.find(consumer, sequence);
     if (known === undefined) this.#addFailure(report);
@@ -96,7 +96,11 @@ export class FailureLedger {
     else if (isRemoval(report)) this.change(known, { isRemoved: true });
     // Only another message with the same sequence can fail after this one was removed.
     else if (known.isRemoved) this.#addFailure(report);
-    else this.change(known, isSettled(known.state) ? { ...facts, attempt: null, isDismissed: false } : facts);
+    else {
+      const { event, deliveries, why, at, time } = report;
+      const facts = { event, deliveries, why, at, time };
+      this.change(known, isSettled(known.state) ? { ...facts, attempt: null, isDismissed: false } : facts);
+    }
   }
 
   addReplayed(stream: StreamKey, sequence: Count, at: LocalMs): TrackedMessage {
@@ -152,12 +156,15 @@ export class FailureLedger {
   }
 
   #addFailure(report: FailureReport): void {
-    const { account, stream } = this.#bookOf(report.consumer);
-    this.onFailure(this.#add({ ...untouched, ...report, account, stream, isRemoved: isRemoval(report) }));
+    const { consumer, sequence, event, deliveries, why, at, time } = report;
+    const { account, stream } = this.#bookOf(consumer);
+    // Spreading would take as long as all the rest, and failures come in bursts.
+    const message = { account, stream, consumer, sequence, event, deliveries, why, at, time };
+    this.onFailure(this.#add(Object.assign(message, untouched, { isRemoved: isRemoval(report) })));
     const ofConsumers = surplusConsumersOf(this.#books).flatMap(({ bySequence }) => [...new Set(bySequence.values())]);
-    for (const message of ofConsumers.length > 0 ? ofConsumers : surplusOf(this.#failures)) {
-      if (!isSettled(message.state)) this.overflow.set(message.account, (this.overflow.get(message.account) ?? 0) + 1);
-      this.drop(message);
+    for (const one of ofConsumers.length > 0 ? ofConsumers : surplusOf(this.#failures)) {
+      if (!isSettled(one.state)) this.overflow.set(one.account, (this.overflow.get(one.account) ?? 0) + 1);
+      this.drop(one);
     }
   }
 

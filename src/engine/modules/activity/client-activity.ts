@@ -200,7 +200,8 @@ export class ClientActivity {
   #happened(account: AccountId, event: AccountEvent, at: LocalMs): void {
     if (isReader(event.consumer)) return;
     const { activity, failures } = this.#deps.history;
-    const about = assetSubject(this.#model?.accounts ?? new Map(), { ...event, account });
+    const { domain, stream, consumer } = event;
+    const about = assetSubject(this.#model?.accounts ?? new Map(), { domain, account, stream, consumer });
     const client = 'client' in event && event.client !== null ? { client: event.client } : {};
     const entry = { at, ...about, ...client };
     switch (event.kind) {

@@ -4,6 +4,7 @@ import { describeLines } from '../../../../scripts/nats-server/describe-lines.mj
 import { createCommands } from '../../../commands/create-commands';
 import type { OpName, Ops } from '../../../contract/contract';
 import { consumerKey, consumerName } from '../../../domain/base/ids';
+import { localMs } from '../../../domain/base/time';
 import type { FailureFilter, FailureQuery } from '../../../domain/failures/listing';
 import { failureQuery, startEchoWorker } from '../../../testing/engine/failing';
 import type { TestPage } from '../../../testing/engine/test-page';
@@ -150,5 +151,22 @@ describeLines('2.10')('failed messages on nats-server %s', (line) => {
         rows: [{ sequence: 1, why: 'before', state: 'waiting' }],
         advisoryStreams: [appStream('ADVISORIES')],
       });
+  });
+
+  it('only lists them for a page that is read-only', async () => {
+    await call('settings', { accountPrefix: '{account}.$JS.API', audit: null, readOnly: true });
+    const stream = appStream('EARLY');
+    await expect.poll(() => list({ stream }).catch(() => null)).toMatchObject({ kept: [] });
+    const { filter } = failureQuery({ stream });
+    const choices = { isDirect: false, removesOriginals: false, rate: null };
+    const resend = { draft: '', source: { kind: 'failures', filter, only: null }, choices } as const;
+    const refusals = [
+      await page.call('previewFailures', []),
+      await page.call('dismissFailures', { filter, only: null, until: localMs(0), isDismissed: true }),
+      await page.call('keepFailures', { stream, limits }),
+      await page.call('planResend', resend),
+      await page.call('startResend', { ...resend, basis: '' }),
+    ];
+    expect(refusals).toMatchObject(refusals.map(() => ({ error: { code: 'notAvailable' } })));
   });
 });

@@ -1,0 +1,153 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as measureFor } from 'node:timers/promises';
+import { startCluster } from '../../../scripts/cluster/cluster.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { connectAs } from '../../../scripts/demo/client.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { serveCluster } from '../../../scripts/service/for-cluster.mjs';
+import { demoBuild } from '../../../scripts/setup/build.mjs';
+import type { ActivityRow } from '../../../src/domain/actions/audit/activity';
+import type { AdvisoryCoverage } from '../../../src/domain/actions/audit/advisory-coverage';
+import type { FailureFilter, FailureListing, FailurePreviews } from '../../../src/domain/failures/listing';
+import { askApp, createStream } from '../../../src/testing/account-api';
+import { excessOf, report } from '../../../src/testing/bench-results';
+import { failureQuery } from '../../../src/testing/engine/failing';
+import { retryingPublishOptions } from '../../../src/testing/new-stream';
+import { visit, type Visitor } from '../../support/operations';
+import { afterServices, clientUrl } from '../../support/service';
+import { buildOf, signIn } from '../../support/service-client';
+import { expect, test } from '../../support/test';
+
+const failures = 100_000;
+const stream = '\nAPP\nORDERS';
+const patience = { timeoutMs: 300_000 };
+const withinASecond = { max: 1000 };
+/** As in `memory.check.ts`. */
+const memoryLimit = { max: 300 };
+
+const list = (page: Visitor, filter: Partial<FailureFilter> = {}) =>
+  page.value<FailureListing>('listFailures', failureQuery(filter));
+
+async function timeOf(work: () => Promise<unknown>): Promise<number> {
+  const start = performance.now();
+  await work();
+  return performance.now() - start;
+}
+
+/** What a page asks for when its list opens. */
+async function openList(page: Visitor) {
+  const { total, rows } = await list(page);
+  const refs = rows.map(({ account, id }) => ({ account, id }));
+  const { previews } = await page.value<FailurePreviews>('previewFailures', refs);
+  expect([total, previews.length]).toEqual([failures, 100]);
+}
+
+const peakMiB = (pid: number) => Number(/VmHWM:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]) / 1024;
+
+function judge(name: string, unit: 'ms' | 'MiB', values: readonly number[], limit = {}) {
+  const result = report(`100,000 failed messages: ${name}`, unit, values, limit);
+  console.log(`${result.name}: median ${result.median.toFixed(0)}, max ${result.max.toFixed(0)} ${unit}`);
+  expect.soft(excessOf(result)).toBeNull();
+}
+
+test('a burst of 100,000 failures is counted, listed at once, and survives a kill', async () => {
+  const { path } = await ensureNatsServer({ line: newestLine });
+  const cluster = await startCluster({ binary: path, names: ['n1', 'n2', 'n3'], websocket: false });
+  afterServices(() => cluster.dispose());
+  await cluster.waitUntilHealthy();
+  await createStream(cluster, { name: 'ORDERS', subjects: ['orders.>'] });
+  const app = await connectAs(cluster, 'app');
+  const publish = (n: number) =>
+    app.jetstream().publish(`orders.private${n % 50}`, `private ${n}.`.padEnd(200), retryingPublishOptions);
+  for (let sent = 0; sent < failures; sent += 1000)
+    await Promise.all(Array.from({ length: 1000 }, (_, index) => publish(sent + index)));
+
+  const folder = join(cluster.dir, 'service');
+  async function start() {
+    const users = { login: cluster.logins.admin, accounts: [cluster.logins.app] };
+    const service = await serveCluster({
+      folder,
+      urls: cluster.servers.map(clientUrl),
+      ...users,
+      pages: demoBuild.directory,
+    });
+    afterServices(() => service.stop());
+    await waitFor(() => service.output().includes('Signed in to the account'), { what: 'the account' });
+    const headers = await signIn(service, service.address);
+    return { service, page: await visit(service, headers, await buildOf(service, headers)) };
+  }
+  const { service, page } = await start();
+  for (const topic of ['advisoryCoverage', 'activity', 'incidents'] as const) await page.watch(topic);
+  const isHeard = ({ account, state }: AdvisoryCoverage) => account === 'APP' && state === 'received';
+  await waitFor(() => page.rows<AdvisoryCoverage>('advisoryCoverage').some(isHeard), { what: 'advisories' });
+  judge('peak memory before', 'MiB', [peakMiB(service.pid)]);
+
+  // A worker that hangs: it gets all messages at once, and all time out together.
+  app.subscribe('deliver', { callback: () => undefined });
+  const limits = { ack_policy: 'explicit', ack_wait: 5e9, max_deliver: 1, max_ack_pending: -1 };
+  const config = { durable_name: 'worker', deliver_subject: 'deliver', ...limits };
+  await askApp(cluster, 'CONSUMER.DURABLE.CREATE.ORDERS.worker', { stream_name: 'ORDERS', config });
+  await waitFor(async () => (await list(page)).total > 0, { what: 'the first failure', ...patience });
+  const during: number[] = [];
+  const isCounted = async () => {
+    let total = 0;
+    during.push(await timeOf(async () => ({ total } = await list(page))));
+    return total === failures;
+  };
+  judge('until all are counted', 'ms', [
+    await timeOf(() => waitFor(isCounted, { what: 'all', intervalMs: 100, ...patience })),
+  ]);
+  judge('a response during the burst', 'ms', during, { median: 1000, max: 2000 });
+  // The advisories arrive a second time on the account's own connection, and its first reads wait behind them.
+  judge('the first list after the burst', 'ms', [await timeOf(() => openList(page))]);
+  const opening: number[] = [];
+  for (let n = 0; n < 10; n += 1) {
+    opening.push(await timeOf(() => openList(page)));
+    await measureFor(500);
+  }
+  judge('the list opens', 'ms', opening, withinASecond);
+  const events = page.rows<ActivityRow>('activity');
+  expect(events.findLast(({ kind }) => kind === 'maxDeliveries')?.times).toBe(failures);
+  expect(events.filter(({ kind }) => kind === 'silence' || kind === 'flood')).toEqual([]);
+  expect((await list(page)).gaps).toEqual([]);
+
+  const isFound = async () =>
+    (({ unread, total }) => unread === 0 && total === 1)(await list(page, { text: 'private 77.' }));
+  judge('a search of all bodies', 'ms', [
+    await timeOf(() => waitFor(isFound, { what: 'the search', intervalMs: 0, ...patience })),
+  ]);
+  const limitsOfCopies = { maxAge: 0, maxBytes: 2 ** 28 };
+  expect(await page.value('keepFailures', { stream, limits: limitsOfCopies })).toEqual({ kind: 'done' });
+  const areKept = async () =>
+    ((await askApp(cluster, 'STREAM.INFO.FAILED_ORDERS')).state as { messages: number }).messages === failures;
+  judge('until all are kept', 'ms', [
+    await timeOf(() => waitFor(areKept, { what: 'the copies', intervalMs: 500, ...patience })),
+  ]);
+  const dismissal = { filter: failureQuery({}).filter, only: null, until: Date.now(), isDismissed: true };
+  judge('dismissing all', 'ms', [await timeOf(() => page.value('dismissFailures', dismissal))], withinASecond);
+  const history = join(folder, 'state', 'history');
+  const journal = join(
+    history,
+    readdirSync(history).find((file) => file.endsWith('.failures.jsonl'))!,
+  );
+  const saved = () => new Set(readFileSync(journal, 'utf8').match(/"id":\d+(?=.*"isDismissed")/g)).size;
+  await waitFor(() => saved() === failures, { what: 'the journal', intervalMs: 1000 });
+  judge('peak memory', 'MiB', [peakMiB(service.pid)], memoryLimit);
+  judge('on disk', 'MiB', [statSync(journal).size / 2 ** 20]);
+
+  const killedAt = Date.now();
+  await service.stop('SIGKILL');
+  const second = await start();
+  judge('the first list after a start', 'ms', [await timeOf(() => openList(second.page))]);
+  judge('the list opens after a restart', 'ms', [await timeOf(() => openList(second.page))], withinASecond);
+  const { states, gaps } = await list(second.page);
+  expect(states.dismissed).toBe(failures);
+  expect(gaps.map(({ from, to }) => from <= killedAt && to > killedAt)).toEqual([true]);
+  judge('peak memory after a restart', 'MiB', [peakMiB(second.service.pid)], memoryLimit);
+  for (const file of readdirSync(history))
+    expect(readFileSync(join(history, file)).includes('private'), file).toBe(false);
+  expect(service.output() + second.service.output()).not.toContain('Internal error');
+  await app.close();
+});
