@@ -20,7 +20,7 @@ export const StreamsPage = screen(async () => (await import('../pages/streams/st
 export const BucketsPage = screen(async () => (await import('../pages/buckets/buckets-page')).BucketsPage);
 export const ConsumerPage = screen(async () => (await import('../pages/streams/consumer-page')).ConsumerPage);
 export const ConsumersPage = screen(async () => (await import('../pages/consumers/consumers-page')).ConsumersPage);
-export const FailuresPage = screen(async () => (await import('../pages/failures/failures-page')).FailuresPage);
+export const FailuresPage = screen(async () => (await import('../pages/streams/failures/failures-page')).FailuresPage);
 export const ExpectedPage = screen(async () => (await import('../pages/expected/expected-page')).ExpectedPage);
 export const ReportPage = screen(async () => (await import('../pages/report/report-page')).ReportPage);
 export const StreamPage = screen(async () => (await import('../pages/streams/stream-page')).StreamPage);

@@ -39,7 +39,7 @@ import { ConsumerPace } from './consumer-pace';
 import { ConsumerReplicasPanel } from './consumer-replicas-panel';
 import { ConsumerPaused, ConsumerPositions, ConsumerStats } from './consumer-state';
 import { DeletionNote } from './deletion-note';
-import { FailedMessagesPanel } from '../failures/failed-messages-panel';
+import { FailedMessagesPanel } from './failures/failed-messages-panel';
 
 /** In ms. The consumer's info is refreshed as often as the servers are polled for it. */
 const refreshIntervalMs = 2000;

@@ -1,19 +1,19 @@
 import { KeepingNotes } from './keeping-notes';
 import { FailureList } from './failure-list';
-import { TableSkeleton } from '../../ui/data-table/table-skeleton';
-import { describeServiceRefusal } from '../../widgets/service-refusal';
-import { Notice } from '../../ui/notice';
+import { TableSkeleton } from '../../../ui/data-table/table-skeleton';
+import { describeServiceRefusal } from '../../../widgets/service-refusal';
+import { Notice } from '../../../ui/notice';
 import { coverageStateOf, FailureCoverage } from './failure-coverage';
-import { useAdvisoryCoverage } from '../../state/cluster/use-activity';
-import { AccountFilter } from '../../widgets/account-filter';
-import { Button } from '../../ui/button';
+import { useAdvisoryCoverage } from '../../../state/cluster/use-activity';
+import { AccountFilter } from '../../../widgets/account-filter';
+import { Button } from '../../../ui/button';
 import { PlaceLink } from './failure-columns';
-import { Page } from '../../ui/page';
-import { useCluster } from '../../state/cluster/use-rows';
-import { useTranslation } from '../../ui/translate';
-import { accountId, streamKey, domainName, streamName, consumerKey, consumerName } from '../../domain/base/ids';
+import { Page } from '../../../ui/page';
+import { useCluster } from '../../../state/cluster/use-rows';
+import { useTranslation } from '../../../ui/translate';
+import { accountId, streamKey, domainName, streamName, consumerKey, consumerName } from '../../../domain/base/ids';
 import { type FailureScope, useFailureView } from './use-failure-view';
-import { searchText, usePageSearch } from '../../state/use-page-search';
+import { searchText, usePageSearch } from '../../../state/use-page-search';
 import * as v from 'valibot';
 
 const search = v.object({

@@ -1,20 +1,20 @@
-import type { NameKind } from '../../ui/names/name-scope';
-import { Button } from '../../ui/button';
-import { exportedTime } from '../../widgets/exported';
-import { When } from '../../widgets/activity/when';
-import { PreviewText } from '../../widgets/body/preview-text';
-import { Name } from '../../widgets/name';
-import { paths } from '../../text/paths';
-import { useAccountNames } from '../../state/account/use-account-names';
-import { useClusterKey } from '../../state/use-page-search';
-import { streamPlace, consumerPlace } from '../../domain/base/ids';
-import { formatCount, unknownText } from '../../text/format';
-import { failureStatus, describeReason, describeHandling } from '../../widgets/failure-text';
-import { Status } from '../../widgets/status';
-import type { Column } from '../../ui/data-table/column';
-import type { Translate } from '../../text/translator';
-import type { FailurePreview } from '../../domain/failures/listing';
-import type { TrackedMessage } from '../../domain/failures/tracked-message';
+import type { NameKind } from '../../../ui/names/name-scope';
+import { Button } from '../../../ui/button';
+import { exportedTime } from '../../../widgets/exported';
+import { When } from '../../../widgets/activity/when';
+import { PreviewText } from '../../../widgets/body/preview-text';
+import { Name } from '../../../widgets/name';
+import { paths } from '../../../text/paths';
+import { useAccountNames } from '../../../state/account/use-account-names';
+import { useClusterKey } from '../../../state/use-page-search';
+import { streamPlace, consumerPlace } from '../../../domain/base/ids';
+import { formatCount, unknownText } from '../../../text/format';
+import { failureStatus, describeReason, describeHandling } from '../../../widgets/failure-text';
+import { Status } from '../../../widgets/status';
+import type { Column } from '../../../ui/data-table/column';
+import type { Translate } from '../../../text/translator';
+import type { FailurePreview } from '../../../domain/failures/listing';
+import type { TrackedMessage } from '../../../domain/failures/tracked-message';
 /** A listed message, with its contents once they have been read. */
 export interface FailureRow {
   readonly message: TrackedMessage;

@@ -1,15 +1,15 @@
-import { Select } from '../../ui/field';
-import { FilterField } from '../../ui/filter-field';
-import { Button } from '../../ui/button';
+import { Select } from '../../../ui/field';
+import { FilterField } from '../../../ui/filter-field';
+import { Button } from '../../../ui/button';
 import { describeNarrowing } from './failure-groups';
-import { shorten } from '../../text/literal';
-import { Segmented } from '../../ui/segmented';
-import { formatCount } from '../../text/format';
-import { withLabel } from '../../text/locale';
-import { failureStates } from '../../domain/cluster/model/failure-state';
-import { useFlows } from '../../state/flows';
-import { useTranslation } from '../../ui/translate';
-import { type FailureListing, failureGroupings, totalOf } from '../../domain/failures/listing';
+import { shorten } from '../../../text/literal';
+import { Segmented } from '../../../ui/segmented';
+import { formatCount } from '../../../text/format';
+import { withLabel } from '../../../text/locale';
+import { failureStates } from '../../../domain/cluster/model/failure-state';
+import { useFlows } from '../../../state/flows';
+import { useTranslation } from '../../../ui/translate';
+import { type FailureListing, failureGroupings, totalOf } from '../../../domain/failures/listing';
 import type { FailureView } from './use-failure-view';
 import { X } from 'lucide-react';
 

@@ -1,10 +1,10 @@
-import { useFailures, trackedKey, refOf } from '../../state/cluster/use-failures';
-import { maxSearchTextLength } from '../../domain/account/queries/message-search';
-import { useThrottled } from '../../ui/use-throttled';
-import type { TrackedRef } from '../../domain/failures/tracked-message';
-import type { DurationMs } from '../../domain/base/time';
+import { useFailures, trackedKey, refOf } from '../../../state/cluster/use-failures';
+import { maxSearchTextLength } from '../../../domain/account/queries/message-search';
+import { useThrottled } from '../../../ui/use-throttled';
+import type { TrackedRef } from '../../../domain/failures/tracked-message';
+import type { DurationMs } from '../../../domain/base/time';
 import type { Narrowing } from './failure-groups';
-import { type FailureFilter, type FailureGrouping, allFailures } from '../../domain/failures/listing';
+import { type FailureFilter, type FailureGrouping, allFailures } from '../../../domain/failures/listing';
 import { useCallback, useMemo, useState } from 'react';
 
 /** The messages that a list is about, whatever a person narrows it to. */
