@@ -5,6 +5,7 @@ import { defineConfig, type Plugin, type Rolldown } from 'vite';
 import { buildName } from './scripts/setup/build.mjs';
 import { licensePlugins } from './scripts/setup/licenses.mjs';
 import { sdkPlugin } from './scripts/setup/sdk.mjs';
+import { trimNats } from './scripts/setup/trim-nats.mjs';
 import { documentPolicy } from './src/service/http/headers.mjs';
 
 /**
@@ -60,7 +61,7 @@ export default defineConfig({
   // `es`: the worker loads its chunks by import(), which needs only script-src 'self'.
   worker: {
     format: 'es',
-    plugins: () => [licenses.collect(), compileAtOnce(/^(first|nats-library)$/)],
+    plugins: () => [trimNats(), licenses.collect(), compileAtOnce(/^(first|nats-library)$/)],
     rolldownOptions: {
       output: { entryFileNames: 'assets/engine-[name]-[hash].js', codeSplitting: { groups: [first] } },
     },

@@ -15,6 +15,7 @@ const inputs = [
   'vite.service.config.ts',
   'scripts/setup/licenses.mjs',
   'scripts/setup/sdk.mjs',
+  'scripts/setup/trim-nats.mjs',
   'package.json',
   'package-lock.json',
 ];
