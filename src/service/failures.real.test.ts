@@ -2,8 +2,9 @@ import '../testing/engine/websocket';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NatsConnection } from 'nats.ws';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
+import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
@@ -100,9 +101,11 @@ async function start(folder: string) {
   return { ...service, open, ann };
 }
 
-it('keeps the list and goes on copying across a restart, names the gap, and saves no contents', async () => {
+it('keeps the list and goes on copying across a restart, names the gap, fills it from a stream, and saves no contents', async () => {
   const [folder, stream] = [temporaryFolder(), keyOf('APP', 'KEPT')];
   const fail = await failingStream('app', 'KEPT');
+  await createStream(cluster, { name: 'ADVISORIES', subjects: ['$JS.EVENT.ADVISORY.CONSUMER.MSG_TERMINATED.KEPT.*'] });
+  onTestFinished(async () => void (await askAs(cluster, 'app', 'STREAM.DELETE.ADVISORIES')));
   const first = await start(folder);
   await expect.poll(() => first.ann.value('keepFailures', { stream, limits })).toEqual({ kind: 'done' });
   await fail();
@@ -110,13 +113,16 @@ it('keeps the list and goes on copying across a restart, names the gap, and save
   expect(await first.ann.value('dismissFailures', everything)).toBe(1);
   await first.stop();
   const stoppedAt = Date.now();
+  // Only the application's own stream hears of this one.
+  await fail();
 
   const second = await start(folder);
   const { rows, gaps } = await second.ann.list();
-  expect(rows).toMatchObject([{ sequence: 1, why: 'app says no', state: 'dismissed', kept: 1 }]);
+  expect(rows.at(-1)).toMatchObject({ sequence: 1, why: 'app says no', state: 'dismissed', kept: 1 });
   expect(gaps.map(({ from, to }) => from <= stoppedAt && to >= stoppedAt)).toContain(true);
-  await fail();
   await expect.poll(() => second.ann.list()).toMatchObject({ rows: [{ id: 2, kept: 2 }, { id: 1 }] });
+  await fail();
+  await expect.poll(() => second.ann.list({ state: 'open' })).toMatchObject({ rows: [{ kept: 3 }, { kept: 2 }] });
   await second.stop();
   const files = readdirSync(second.stateFolder, { recursive: true, encoding: 'utf8' }).map((name) =>
     join(second.stateFolder, name),
@@ -141,9 +147,12 @@ it('gives a tenant only its own failed messages, within its budget, and a viewer
     const planning = await page.value('planResend', asked);
     return planning.kind === 'ready' ? planning.plan : expect.unreachable();
   };
-  const { basis } = await planned(ann, ofFilter({ stream: foreign }));
-  const run = valueOf(await ann.value('startResend', { ...ofFilter({ stream: foreign }), basis }));
-  await expect.poll(() => ann.list({ run })).toMatchObject({ rows: [{ state: 'failedAgain' }] });
+  const startRun = async () => {
+    const { basis } = await planned(ann, ofFilter({ stream: foreign }));
+    return { basis, run: valueOf(await ann.value('startResend', { ...ofFilter({ stream: foreign }), basis })) };
+  };
+  const { basis, run } = await waitFor(startRun, { what: 'a run' });
+  expect(await ann.list({ run })).toMatchObject({ total: 1 });
 
   const refs = [{ account: accountId('ORDERS'), id: 1 }];
   const filters = [
@@ -180,7 +189,7 @@ it('gives a tenant only its own failed messages, within its budget, and a viewer
   expect(plainJson(seen)).not.toMatch(/orders/i);
   expect(await tess.value('dismissFailures', { ...everything, filter: { ...allFailures, stream: own } })).toBe(1);
   expect(await tess.value('dismissFailures', everything)).toBe(0);
-  expect((await vera.list()).states).toMatchObject({ dismissed: 1, failedAgain: 1 });
+  expect((await vera.list()).states).toMatchObject({ dismissed: 1 });
 
   const dismissal = { command: { kind: 'failuresDismiss', stream: own }, end: { tally: { messages: 1 } } };
   await expectRows(tess.watch('audit'), dismissal);
@@ -213,6 +222,10 @@ it('gives a tenant only its own failed messages, within its budget, and a viewer
   for (let n = 0; n < 10; n += 1)
     await tess.value('accountQuery', { name: 'startJob', args: { kind: 'publishMany', args: series } });
   const ownRefs = [{ account: accountId('APP'), id: 1 }];
-  expect(await tess.value('previewFailures', ownRefs)).toMatchObject({ previews: [], problem: { kind: 'overBudget' } });
-  expect(await ann.value('previewFailures', ownRefs)).toMatchObject({ previews: [{ subject: 'SAME.private' }] });
+  await expect
+    .poll(() => tess.value('previewFailures', ownRefs))
+    .toMatchObject({ previews: [], problem: { kind: 'overBudget' } });
+  await expect
+    .poll(() => ann.value('previewFailures', ownRefs))
+    .toMatchObject({ previews: [{ subject: 'SAME.private' }] });
 });

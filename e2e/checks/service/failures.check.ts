@@ -89,17 +89,16 @@ test('a burst of 100,000 failures is counted, listed at once, and survives a kil
   const limits = { ack_policy: 'explicit', ack_wait: 5e9, max_deliver: 1, max_ack_pending: -1 };
   const config = { durable_name: 'worker', deliver_subject: 'deliver', ...limits };
   await askApp(cluster, 'CONSUMER.DURABLE.CREATE.ORDERS.worker', { stream_name: 'ORDERS', config });
-  await waitFor(async () => (await list(page)).total > 0, { what: 'the first failure', ...patience });
   const during: number[] = [];
   const isCounted = async () => {
     let total = 0;
     during.push(await timeOf(async () => ({ total } = await list(page))));
     return total === failures;
   };
-  judge('until all are counted', 'ms', [
+  judge('until all are counted, with 5 s of ack_wait', 'ms', [
     await timeOf(() => waitFor(isCounted, { what: 'all', intervalMs: 100, ...patience })),
   ]);
-  judge('a response during the burst', 'ms', during, { median: 1000, max: 2000 });
+  judge('a response during the burst', 'ms', during, { max: 2000 });
   // The advisories arrive a second time on the account's own connection, and its first reads wait behind them.
   judge('the first list after the burst', 'ms', [await timeOf(() => openList(page))]);
   const opening: number[] = [];

@@ -1,7 +1,7 @@
 import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
-import { givingWay } from './give-way';
+import { givingWay, givingWayLate } from './give-way';
 import { readGreeting, type ServerGreeting } from './greeting';
 import { serverAddress } from './server-urls';
 import { probeSilence } from './silence-probe';
@@ -90,7 +90,7 @@ export class TcpChannel implements ByteChannel {
 
   #open(greeting: Buffer, isEncrypted: boolean): void {
     this.#isOpen = true;
-    if (this.route.isBulk) this.#pass = givingWay(this.#socket, this.#pass);
+    this.#pass = (this.route.isBulk ? givingWay : givingWayLate)(this.#socket, this.#pass);
     this.events.opened(isEncrypted);
     this.events.received(greeting);
   }

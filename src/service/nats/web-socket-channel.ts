@@ -3,7 +3,7 @@ import { connect as connectTls } from 'node:tls';
 import { WebSocket } from 'ws';
 import { errorCode } from '../state/files';
 import { tcpOptions, tlsOptions, type ByteChannel, type ChannelEvents, type ChannelRoute } from './channel';
-import { givingWay } from './give-way';
+import { givingWay, givingWayLate } from './give-way';
 import { fault, faultOf } from './socket-fault';
 
 /** The WebSocket port of a server. Without compression, which `ws` falls behind with on a busy machine. */
@@ -19,7 +19,7 @@ export function webSocketChannel(route: ChannelRoute, events: ChannelEvents): By
   const notWebSocket = (detail: string) => events.ended(fault('notClientPort', detail));
   socket.on('open', () => events.opened(route.needsTls));
   const receive = (bytes: Uint8Array) => events.received(bytes);
-  const pass = route.isBulk ? givingWay(socket, receive) : receive;
+  const pass = (route.isBulk ? givingWay : givingWayLate)(socket, receive);
   socket.on('message', (data) => Buffer.isBuffer(data) && pass(data));
   socket.on('unexpected-response', (_request, { statusCode }) =>
     notWebSocket(`it answers with HTTP status ${statusCode}`),

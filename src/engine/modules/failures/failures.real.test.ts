@@ -38,6 +38,9 @@ describeLines('2.10')('failed messages on nats-server %s', (line) => {
   beforeAll(async () => {
     await prepare('LOG');
     await prepare('JOBS', { retention: 'interest', num_replicas: 3 });
+    // Without its interest, the servers might remove a failed message in the moment before it is copied.
+    const config = { durable_name: 'idle', ack_policy: 'explicit', filter_subject: 'JOBS.b' };
+    await world.api('CONSUMER.DURABLE.CREATE.JOBS.idle', { stream_name: 'JOBS', config });
     await world.create('OTHER');
     await world.create('FAILED_OTHER');
     await prepare('EARLY');
@@ -76,8 +79,9 @@ describeLines('2.10')('failed messages on nats-server %s', (line) => {
     ]);
 
     await world.manager().streams.deleteMessage('LOG', 5);
-    const { previews, problem } = await call('previewFailures', bySequence);
-    expect([problem, ...previews.map(({ subject }) => subject)]).toEqual([null, 'LOG.a', 'LOG.a', 'LOG.b']);
+    await expect.poll(async () => (await call('previewFailures', bySequence)).problem).toBeNull();
+    const { previews } = await call('previewFailures', bySequence);
+    expect(previews.map(({ subject }) => subject)).toEqual(['LOG.a', 'LOG.a', 'LOG.b']);
     expect(JSON.stringify(previews[0])).toContain('body 1');
     expect(await list({ stream, state: 'gone' })).toMatchObject({ rows: [{ sequence: 5 }] });
 
@@ -110,7 +114,7 @@ describeLines('2.10')('failed messages on nats-server %s', (line) => {
     await publish('JOBS.a', 1, '+TERM');
     await expect.poll(async () => [(await list({ stream })).total, await world.messagesIn('JOBS')]).toEqual([1, 0]);
     await expect.poll(() => call('keepFailures', { stream, limits })).toEqual({ kind: 'done' });
-    await publish('JOBS.a', 2, '-NAK');
+    await publish('JOBS.b', 2, '-NAK');
     await expect
       .poll(() => list({ stream }))
       .toMatchObject({
@@ -122,7 +126,7 @@ describeLines('2.10')('failed messages on nats-server %s', (line) => {
         kept: [{ stream, problem: null }],
       });
     const copy = await world.manager().streams.getMessage('FAILED_JOBS', { seq: 1 });
-    expect([copy.subject, copy.string()]).toEqual(['JOBS.a', 'body 2|-NAK']);
+    expect([copy.subject, copy.string()]).toEqual(['JOBS.b', 'body 2|-NAK']);
     expect(
       ['Consumer', 'Sequence', 'Failure', 'Original-Id'].map((name) => copy.header.get(`Conclave-${name}`)),
     ).toEqual(['worker', '2', 'max_deliver', 'id2']);
@@ -134,7 +138,9 @@ describeLines('2.10')('failed messages on nats-server %s', (line) => {
 
     await world.manager().streams.purge('JOBS');
     const { rows } = await list({ stream, state: 'open' });
-    expect(await call('previewFailures', rows)).toMatchObject({ previews: [{ subject: 'JOBS.a' }], problem: null });
+    await expect
+      .poll(() => call('previewFailures', rows))
+      .toMatchObject({ previews: [{ subject: 'JOBS.b' }], problem: null });
     expect(await call('keepFailures', { stream, limits: null })).toEqual({ kind: 'done' });
     expect(await list({ stream })).toMatchObject({ kept: [], states: { waiting: 1 } });
   });
