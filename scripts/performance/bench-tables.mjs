@@ -118,6 +118,12 @@ export const benchTables = {
       ([label, size]) => [label, figure(`verifying ${size}, for each replica`), figure(`nats CLI reads ${size}`)],
     ),
   ],
+  'sending again': [
+    summaryHead,
+    summary('The plan, which reads each message', /^planning to send \d+ failed messages again$/),
+    summary('The run, from its start to its end', /^sending \d+ failed messages again$/),
+    summary('The CLI', /^nats CLI publishes \d+ with acknowledgements$/),
+  ],
   rules: [
     ['Time in each round, mean and maximum', ...ruleSizes.map((streams) => `${streams.toLocaleString('en')} streams`)],
     ...Object.entries({ 'All servers up': 'healthy', 'One server down': 'a server down' }).map(([label, state]) => [

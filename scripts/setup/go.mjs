@@ -1,5 +1,5 @@
 // @ts-check
-import { mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { run } from './run.mjs';
 
@@ -11,16 +11,18 @@ import { run } from './run.mjs';
  * @param {string} release.version without the `v`
  * @param {string} release.go the oldest Go that builds it
  * @param {string} [release.command] the package to build; defaults to the module's root
+ * @param {string} [release.source] a file to build instead, which imports the module
  * @param {string} [release.ldflags]
  * @returns {Promise<string | undefined>} why the build failed, if it did
  */
-export async function buildWithGo(target, { module, version, go, command = module, ldflags = '' }) {
+export async function buildWithGo(target, { module, version, go, command = module, source, ldflags = '' }) {
   mkdirSync(dirname(target), { recursive: true });
   const work = mkdtempSync(`${dirname(target)}/.new-`);
   try {
     writeFileSync(`${work}/go.mod`, `module build\n\ngo ${go}\n\nrequire ${module} v${version}\n`);
+    if (source !== undefined) copyFileSync(source, `${work}/main.go`);
     const flags = ['-mod=mod', '-trimpath', '-ldflags', ldflags, '-o', `${work}/binary`];
-    const { code, output } = await run('go', ['-C', work, 'build', ...flags, command], {
+    const { code, output } = await run('go', ['-C', work, 'build', ...flags, source === undefined ? command : '.'], {
       env: { CGO_ENABLED: '0', GOFLAGS: '' },
     });
     if (code !== 0) return code === 127 ? 'Go is not installed.' : (output.trim().split('\n').at(-1) ?? '');

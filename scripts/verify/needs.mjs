@@ -37,6 +37,7 @@ const providers = {
     return ensureFromConda('helm', 'docker-compose');
   },
   'other browsers': ensureOtherBrowsers,
+  service: () => ensureBuild(serviceBuild).then(() => ({})),
   browser: async () => {
     for (const build of [demoBuild, productionBuild, serviceBuild]) await ensureBuild(build);
     return { CHROMIUM_PATH: await ensureChromium() };

@@ -17,6 +17,7 @@ const apart = {
   recipes: 'src/testing/recipes',
   replicas: 'src/testing/verification',
   fleet: 'src/engine/large-account',
+  resend: 'src/testing/resend',
 };
 
 const otherRealTests = () =>
@@ -147,6 +148,12 @@ export const parts = {
   replicas: {
     what: 'Verifying replicas: damaged files are found, located and repaired, and busy healthy streams are equal',
     ...onServers('real', apart.replicas),
+  },
+  resend: {
+    what: 'Failed messages reach nats.go and nats.js once more, also if the service or a leader is killed (needs Go)',
+    ...onServers('real', apart.resend, '--no-file-parallelism'),
+    needs: ['every server', 'service'],
+    load: 'suite',
   },
   fleet: {
     what: 'An account with 10,400 consumers: read at each level of access, one followed on screen, one acted on',

@@ -23,6 +23,19 @@ const createDeadline: DurationMs = 5000;
 /** What a worker has answered, or else what the courier's state tells. */
 export type CourierReport = 'processed' | 'failed' | 'unconfirmed' | 'undelivered' | 'outstanding' | 'missing';
 
+export function courierNameOf({ id }: TrackedMessage, { at }: SentAttempt): string {
+  return `${courierPrefix}${String(id)}_${Math.floor(at).toString(36)}`;
+}
+
+/** The id of the message that a courier was made for. `NaN`: it is not the name of a courier. */
+export function messageIdOf(consumer: string): number {
+  return consumer.startsWith(courierPrefix) ? parseInt(consumer.slice(courierPrefix.length), 10) : NaN;
+}
+
+export function removeCourier(deps: PipelineDeps, place: StreamAddress, name: string): Queried<null> {
+  return changeApi(deps, place, ['CONSUMER', 'DELETE', place.name, name], '');
+}
+
 /**
  * A temporary consumer that delivers one stored message. It gets one pull, whose reply subject is a worker's inbox, so the
  * worker sees the message's own subject and headers, and acknowledges it as any other. Nobody pulls a second time.
@@ -32,6 +45,8 @@ export class Courier {
   answer: 'processed' | 'failed' | null = null;
   /** When the worker was last known to have the message. */
   activeAt: LocalMs;
+  /** Whether no answer can have been missed: it was delivered from here, and has been listened for ever since. */
+  isOverheard = false;
   readonly #name: string;
   readonly #place: StreamAddress;
   readonly #undo: Unsubscribe[] = [];
@@ -41,7 +56,7 @@ export class Courier {
     readonly message: TrackedMessage,
     readonly attempt: SentAttempt,
   ) {
-    this.#name = `${courierPrefix}${String(message.id)}_${Math.floor(attempt.at).toString(36)}`;
+    this.#name = courierNameOf(message, attempt);
     this.#place = streamPlace(attempt.via);
     this.activeAt = attempt.at;
   }
@@ -54,17 +69,21 @@ export class Courier {
       else this.answer ??= verb === '-NAK' || verb === '+TER' ? 'failed' : 'processed';
       onAnswer();
     };
+    const ended = () => {
+      this.isOverheard = false;
+    };
     // Ack subjects come with and without a domain and an account.
     for (const between of [[], [anyToken, anyToken]]) {
       const on = subject('$JS', 'ACK', ...between, this.#place.name, this.#name, anyTail);
-      const heard = overhear(transport, on, { message, ended: () => undefined });
+      const heard = overhear(transport, on, { message, ended });
       if (heard.ok) this.#undo.push(heard.value);
     }
   }
 
   create(storedSubject: string, { headersOnly }: ConsumerConfig): Queried<null> {
     const { via, after } = this.attempt;
-    const limits = this.deps.model()?.streams.get(via)?.config?.other['consumer_limits'];
+    const stream = this.deps.model()?.streams.get(via);
+    const limits = stream?.config?.other['consumer_limits'];
     const limit = isRecord(limits) ? Number(limits['inactive_threshold']) : 0;
     const config = {
       name: this.#name,
@@ -74,7 +93,8 @@ export class Courier {
       filter_subject: storedSubject,
       headers_only: headersOnly,
       ack_policy: 'explicit',
-      mem_storage: true,
+      // Its state is the only proof of the delivery, so it has to survive whatever the stream survives.
+      num_replicas: stream?.configuredReplicas ?? 0,
       inactive_threshold: Math.min(lifetime * 1_000_000, limit || Infinity),
     };
     const body = jsonText({ stream_name: this.#place.name, config });
@@ -89,6 +109,7 @@ export class Courier {
     const body = new TextEncoder().encode('{"batch":1,"no_wait":true}');
     const pull = { subject: subject(...api, ...this.#tokens('MSG', 'NEXT')), body, headers: [] };
     this.activeAt = this.deps.clock.now();
+    this.isOverheard = this.#undo.length > 0;
     const error = publishOver(transport, link.value, pull, inbox);
     return error && failureOf(error);
   }
@@ -107,7 +128,7 @@ export class Courier {
   }
 
   remove(): Queried<null> {
-    return changeApi(this.deps, this.#place, this.#tokens('DELETE'), '');
+    return removeCourier(this.deps, this.#place, this.#name);
   }
 
   #tokens(...verb: readonly string[]): readonly string[] {

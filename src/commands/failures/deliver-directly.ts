@@ -1,29 +1,16 @@
-import { subtract } from '../../domain/base/count';
 import type { DurationMs } from '../../domain/base/time';
 import { longestWait } from '../../domain/cluster/model/consumer-plan';
-import { placeOfContents } from '../../domain/failures/keep-stream';
 import type { ResendTrouble } from '../../domain/failures/resend';
-import type { DestinationConsumer } from '../../domain/failures/routing';
 import { isSent, type TrackedMessage } from '../../domain/failures/tracked-message';
-import { err, ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import type { Subject } from '../../transport/subject';
 import type { Transport } from '../../transport/transport';
-import type { StoredMessage } from '../../wire/ops/stored-message';
-import type { Queried } from '../account/api-request';
 import { ownConnection } from '../account/own-connection';
 import type { PipelineDeps } from '../deps';
 import { Courier, type CourierReport } from './courier';
-import { readAt } from './read-messages';
+import { hireCouriers, type DirectDelivery } from './hire-couriers';
 import { note, noteUnsent, type RunContext } from './run-context';
 import type { WorkerWatch } from './workers';
-
-/** One message to give to a worker of the consumer that has failed it. */
-export interface Delivery {
-  readonly message: TrackedMessage;
-  readonly contents: StoredMessage;
-  readonly consumer: DestinationConsumer;
-}
 
 /** Between two questions to the couriers whose workers have not answered (ms). */
 const askPeriod: DurationMs = 1000;
@@ -38,52 +25,37 @@ const maxSilence: DurationMs = 30_000;
 export async function deliverDirectly(
   context: RunContext,
   watch: WorkerWatch,
-  deliveries: readonly Delivery[],
+  deliveries: readonly DirectDelivery[],
 ): Promise<ResendTrouble | null> {
-  const { deps, ledger, run } = context;
+  const { deps, ledger } = context;
   const [first] = deliveries;
   if (first === undefined) return null;
   const transport = ownConnection(deps, first.message.account);
   if (!transport.ok) return transport.error;
-  const answers = new Answers(context, transport.value);
-  const at = deps.clock.now();
-
-  const prepared: { readonly courier: Courier; readonly inbox: Subject; readonly delivery: Delivery }[] = [];
-  for (const delivery of deliveries) {
-    const { message, consumer } = delivery;
+  const inboxes = new Map<TrackedMessage, Subject>();
+  for (const { message, consumer } of deliveries) {
     const workers = watch.of(consumer.key);
     await workers.offer(consumer);
     const inbox = workers.inboxes[message.id % workers.inboxes.length];
     if (inbox === undefined) return { kind: 'workerGone' };
-    const { stream: via, seq } = placeOfContents(message);
-    const attempt = { run, outcome: 'sending', way: 'direct', via, at, after: subtract(seq, 1) } as const;
-    prepared.push({ courier: new Courier(deps, message, { ...attempt, copy: null, removes: null }), inbox, delivery });
+    inboxes.set(message, inbox);
   }
+  const couriers = await hireCouriers(context, deliveries);
+  if (!couriers.ok) return couriers.error;
 
-  const couriers = prepared.map(({ courier }) => courier);
-  answers.listenTo(couriers);
-  const created = await Promise.all(prepared.map(({ courier, delivery }) => prepare(deps, courier, delivery)));
-  let trouble: ResendTrouble | null = created.flatMap((one) => (one.ok ? [] : [one.error]))[0] ?? null;
-  if (trouble === null) {
-    for (const { message, attempt } of couriers) ledger.change(message, { attempt });
-    trouble = await context.save();
-  }
-  for (const { courier, inbox } of prepared) {
-    trouble ??= courier.deliver(transport.value, inbox);
+  for (const { message, attempt } of couriers.value) ledger.change(message, { attempt });
+  let trouble = await context.save();
+  const answers = new Answers(context, transport.value);
+  answers.listenTo(couriers.value);
+  for (const courier of couriers.value) {
+    const inbox = inboxes.get(courier.message);
+    trouble ??= inbox ? courier.deliver(transport.value, inbox) : { kind: 'workerGone' };
     if (trouble === null) answers.await(courier);
     else noteUnsent(context, courier.message, 'queued');
   }
   trouble = (await answers.all()) ?? trouble;
   if (trouble?.kind === 'workerGone') for (const { consumer } of deliveries) watch.of(consumer.key).doubt();
   return trouble;
-}
-
-/** A courier would deliver the next message in place of one that is gone, so the message is looked for once more. */
-async function prepare(deps: PipelineDeps, courier: Courier, { contents, consumer }: Delivery): Queried<null> {
-  const created = await courier.create(contents.subject, consumer.config);
-  const found = created.ok ? await readAt(deps, courier.attempt.via, contents.seq) : created;
-  if (!found.ok) return found;
-  return found.value?.timeText === contents.timeText ? ok(null) : err({ kind: 'silent' });
 }
 
 /** Finds out what has become of the deliveries that were under way when a run ended. */
@@ -162,7 +134,9 @@ class Answers {
       return;
     }
     context.count('sent', message.stream);
-    note(context, message, report === 'missing' ? 'unknown' : report === 'outstanding' ? 'failed' : report);
+    // Without an answer the worker has failed, unless its answer may have been lost along with a server.
+    const unanswered = report === 'outstanding' && courier.isOverheard ? 'failed' : 'unknown';
+    note(context, message, report === 'missing' || report === 'outstanding' ? unanswered : report);
   }
 }
 

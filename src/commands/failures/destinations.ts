@@ -7,7 +7,7 @@ import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { isReader } from '../../domain/cluster/verification/readers';
 import { filtersOf } from '../../domain/config/consumer/fields';
 import type { ResendTrouble } from '../../domain/failures/resend';
-import { routerFor, type Destination, type PublishRoute } from '../../domain/failures/routing';
+import { routerFor, type PublishDestination, type PublishRoute } from '../../domain/failures/routing';
 import type { SkipReason, TrackedMessage } from '../../domain/failures/tracked-message';
 import { isServerSubject } from '../../domain/session/access/server-subject';
 import { compareNames } from '../../lib/compare-names';
@@ -64,7 +64,7 @@ export class Destinations {
     return this.#latest?.key;
   }
 
-  async #read(stream: StreamKey): Promise<Result<Destination, ResendTrouble>> {
+  async #read(stream: StreamKey): Promise<Result<PublishDestination, ResendTrouble>> {
     const { deps, host } = this;
     const place = streamPlace(stream);
     const [info, listed] = await Promise.all([

@@ -31,14 +31,14 @@ export type DraftState =
   | { readonly kind: 'read'; readonly items: readonly DraftItem[] };
 
 /** The messages that one dialog is about. They are chosen once, so a failure that comes later is not sent unseen. */
-export interface Draft {
+export interface ResendDraft {
   /** `null`: they are failed messages. */
   readonly target: ReplayTarget | null;
   /** Reads some more of them, if any are left. */
   readonly advance: () => Promise<DraftState>;
 }
 
-export function failuresDraft(ledger: FailureLedger, index: ContentIndex, selection: FailureSelection): Draft {
+export function failuresDraft(ledger: FailureLedger, index: ContentIndex, selection: FailureSelection): ResendDraft {
   const { filter, only } = selection;
   // What may have arrived, or was given up, is sent only if it is asked for by itself or by its state.
   const isNamed = only !== null || filter.state === 'unknown' || filter.state === 'dismissed';
@@ -51,7 +51,12 @@ export function failuresDraft(ledger: FailureLedger, index: ContentIndex, select
   return trackedDraft(index, messages, probe, (one) => matches(one) && (isSendable(one) || one.state === 'gone'));
 }
 
-export function restDraft(ledger: FailureLedger, index: ContentIndex, run: string, target: ReplayTarget | null): Draft {
+export function restDraft(
+  ledger: FailureLedger,
+  index: ContentIndex,
+  run: string,
+  target: ReplayTarget | null,
+): ResendDraft {
   const isLeft = (message: TrackedMessage) =>
     message.attempt?.run === run && (isUnsent(message) || isDueForRemoval(message));
   return trackedDraft(index, ledger.all.filter(isLeft), { text: '', target }, isLeft);
@@ -62,7 +67,7 @@ function trackedDraft(
   messages: readonly TrackedMessage[],
   probe: Probe,
   isWanted: (message: TrackedMessage) => boolean,
-): Draft {
+): ResendDraft {
   const advance = async (): Promise<DraftState> => {
     const { unread, problem } = await index.read(messages, probe);
     if (problem !== null) return { kind: 'failed', trouble: problem };
@@ -85,7 +90,7 @@ export function replayDraft(
   index: ContentIndex,
   source: ReplaySource,
   limit: number,
-): Draft {
+): ResendDraft {
   const { stream, from, to, filter, target } = source;
   const only = source.only && [...new Set(source.only)];
   const items: DraftItem[] = [];

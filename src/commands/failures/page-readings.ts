@@ -5,7 +5,7 @@ import type { DurationMs } from '../../domain/base/time';
 import type { FailureLedger } from '../../domain/failures/ledger';
 import type { PipelineDeps } from '../deps';
 import { ContentIndex } from './content-index';
-import type { Draft } from './drafts';
+import type { ResendDraft } from './drafts';
 
 /** How long what a page has had read is kept after its last request (ms). */
 const keptFor: DurationMs = 120_000;
@@ -14,7 +14,7 @@ const keptFor: DurationMs = 120_000;
 export interface PageReading {
   readonly index: ContentIndex;
   readonly serial: Serial;
-  draft: { readonly key: string; readonly value: Draft } | null;
+  draft: { readonly key: string; readonly value: ResendDraft } | null;
 }
 
 /** Keeps each page's reading until the page is closed, or has not used it for a while. */

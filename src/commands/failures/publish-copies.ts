@@ -1,7 +1,7 @@
 import { streamPlace } from '../../domain/base/ids';
 import { copyIdOf, resentHeaders } from '../../domain/failures/copy-headers';
 import type { ResendTrouble } from '../../domain/failures/resend';
-import type { Destination } from '../../domain/failures/routing';
+import type { PublishDestination } from '../../domain/failures/routing';
 import { isSent, type SentAttempt, type SkipReason, type TrackedMessage } from '../../domain/failures/tracked-message';
 import { err } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
@@ -16,7 +16,7 @@ export interface Copy {
   readonly twins: readonly TrackedMessage[];
   readonly contents: StoredMessage;
   readonly subject: string;
-  readonly destination: Destination;
+  readonly destination: PublishDestination;
   readonly removesOriginal: boolean;
 }
 

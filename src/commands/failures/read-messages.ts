@@ -42,7 +42,7 @@ export async function readAt(deps: PipelineDeps, stream: StreamKey, seq: Count):
   return isDeleted ? ok(null) : read;
 }
 
-export interface Reading<Item> {
+export interface EachReading<Item> {
   readonly read: (item: Item) => Queried<Read>;
   /** Called in the order of the items. */
   readonly take: (item: Item, message: Read) => void | Promise<void>;
@@ -50,7 +50,7 @@ export interface Reading<Item> {
 }
 
 /** Reads many messages, several at a time, until one cannot be read. */
-export async function readEach<Item>(items: readonly Item[], { read, take, isOver }: Reading<Item>): Queried<null> {
+export async function readEach<Item>(items: readonly Item[], { read, take, isOver }: EachReading<Item>): Queried<null> {
   let [next, width, largest] = [0, 4, 1];
   while (next < items.length && isOver?.() !== true) {
     const reads = items.slice(next, next + width).map(async (item) => ({ item, found: await read(item) }));

@@ -2,6 +2,7 @@ import type { RunStatus } from '../../domain/runs/run';
 import { failed, stopped } from '../../contract/audit-rule';
 import type { StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
+import { placeOfContents } from '../../domain/failures/keep-stream';
 import { maxDirectRate, type ResendTrouble } from '../../domain/failures/resend';
 import { isDueForRemoval, isSent, isUnsent, type TrackedMessage } from '../../domain/failures/tracked-message';
 import { phaseOfRun, type RunDriver, type RunState } from '../../domain/runs/run';
@@ -12,9 +13,10 @@ import { readBatch, type ContentAsker } from '../account/content-access';
 import { batchBytes } from '../account/scan-forward';
 import type { OpenEntry } from '../audit/operation-entry';
 import { Destinations } from './destinations';
+import { dismissCouriers } from './hire-couriers';
 import type { PlanContext } from './make-plan';
 import { isFull } from './publish-copies';
-import { sendBatch, type RunOrder } from './send-batch';
+import { sendBatch, type BatchContext, type RunOrder } from './send-batch';
 
 const maxBatch = { published: 256, direct: 10 } as const;
 /** How long a run goes on trying without progress. An election ends much sooner, and an idle worker pulls again (ms). */
@@ -88,14 +90,23 @@ export class ResendRun implements RunDriver {
   }
 
   async #sendAll(): Promise<ResendTrouble | null> {
-    const { deps, host, items, id, asker, signal, task } = this.setup;
-    const { clock } = deps;
+    const { deps, host, items, id, signal, task } = this.setup;
     const destinations = new Destinations(deps, host);
     const count = (what: 'sent' | 'removed', stream: StreamKey) => {
       const tally = this.#tallies.get(stream) ?? { sent: 0, removed: 0 };
       this.#tallies.set(stream, { ...tally, [what]: tally[what] + 1 });
     };
     const context = { ...this.setup, ledger: host.ledger, run: id, destinations, count, save: () => this.#save() };
+    const trouble = await this.#sendBatches(context);
+    const vias = new Set(items.map(({ message }) => placeOfContents(message).stream));
+    if (task.isDirect && !signal.aborted) for (const via of vias) await dismissCouriers(context, via);
+    return trouble;
+  }
+
+  async #sendBatches(context: BatchContext): Promise<ResendTrouble | null> {
+    const { deps, items, asker, signal, task } = this.setup;
+    const { clock } = deps;
+    const { destinations } = context;
     const rate = Math.min(task.rate ?? Infinity, task.isDirect ? maxDirectRate : Infinity);
     let progressAt = clock.now();
 
@@ -107,6 +118,14 @@ export class ResendRun implements RunDriver {
         ok(await sendBatch({ ...context, deps: apart }, batch)),
       );
       const trouble = sent.ok ? sent.value : sent.error;
+      if (trouble)
+        console.error(
+          'DBG',
+          Date.now() % 1e6,
+          batch[0].stream.slice(-2),
+          JSON.stringify(trouble),
+          clock.now() - startedAt,
+        );
       const before = this.#next;
       while (this.#next < items.length && !this.#isLeft(items[this.#next]?.message)) this.#next += 1;
       if (this.#next > before) progressAt = clock.now();

@@ -21,8 +21,9 @@ import { randomId } from '../../lib/random-id';
 import { err, ok, type Result } from '../../lib/result';
 import { openEntry } from '../audit/operation-entry';
 import type { FailureHost, PipelineDeps } from '../deps';
+import { awaitProcessing } from './await-processing';
 import type { ContentIndex } from './content-index';
-import { failuresDraft, replayDraft, restDraft, type Draft, type DraftItem } from './drafts';
+import { failuresDraft, replayDraft, restDraft, type ResendDraft, type DraftItem } from './drafts';
 import { makePlan } from './make-plan';
 import type { PageReading, PageReadings } from './page-readings';
 import { ResendRun } from './resend-run';
@@ -31,7 +32,12 @@ import type { WorkerWatch } from './workers';
 
 type Planned =
   | Exclude<ResendPlanning, { readonly kind: 'ready' }>
-  | { readonly kind: 'ready'; readonly plan: ResendPlan; readonly items: readonly DraftItem[]; readonly draft: Draft };
+  | {
+      readonly kind: 'ready';
+      readonly plan: ResendPlan;
+      readonly items: readonly DraftItem[];
+      readonly draft: ResendDraft;
+    };
 
 /** Plans and starts the runs that send messages again. A run does not depend on the page that started it. */
 export class Resender {
@@ -104,7 +110,7 @@ export class Resender {
   }
 
   /** `null`: there is no such run that this page could resume. */
-  #draftOf(deps: PipelineDeps, source: ResendSource, page: QueryingPage, index: ContentIndex): Draft | null {
+  #draftOf(deps: PipelineDeps, source: ResendSource, page: QueryingPage, index: ContentIndex): ResendDraft | null {
     const { ledger } = this.host;
     const tenant = page.service?.tenant?.account;
     if (source.kind === 'failures') return failuresDraft(ledger, index, source);
@@ -149,7 +155,9 @@ export class Resender {
     for (const known of this.#runs.keys()) if (!host.runs().has(known)) this.#runs.delete(known);
     this.#runs.set(id, run);
     host.listRun(head, run, id);
-    run.run().catch(host.onError).finally(host.onChange);
+    const messages = items.map(({ message }) => message);
+    const ended = run.run().finally(host.onChange);
+    ended.then(() => awaitProcessing(deps, messages, signal)).catch(host.onError);
     host.onChange();
     return ok(id);
   }

@@ -4,9 +4,10 @@ import type { ResendPlan, ResendTask, ResendTrouble } from '../../domain/failure
 import { isUnsent, type TrackedMessage } from '../../domain/failures/tracked-message';
 import { err, ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
-import { deliverDirectly, findDeliveries, type Delivery } from './deliver-directly';
+import { deliverDirectly, findDeliveries } from './deliver-directly';
 import type { Destinations } from './destinations';
 import { findCopies } from './find-copies';
+import type { DirectDelivery } from './hire-couriers';
 import { publishCopies, type Copy } from './publish-copies';
 import { readEach, readTracked, targetSubject } from './read-messages';
 import { removeOriginals } from './remove-originals';
@@ -19,7 +20,7 @@ export interface RunOrder {
   readonly plan: ResendPlan;
 }
 
-interface BatchContext extends RunContext, RunOrder {
+export interface BatchContext extends RunContext, RunOrder {
   readonly destinations: Destinations;
   readonly workers: WorkerWatch;
 }
@@ -56,7 +57,7 @@ const isOriginal = ({ message }: Copy) => message.kept === null;
 async function sortByWay(context: BatchContext, read: ReadonlyMap<TrackedMessage, StoredMessage | null>) {
   const { ledger, task, plan, destinations } = context;
   const copies: Copy[] = [];
-  const deliveries: Delivery[] = [];
+  const deliveries: DirectDelivery[] = [];
   const served = new Set<TrackedMessage>();
   destinations.refresh();
   for (const [message, contents] of read) {

@@ -1,7 +1,7 @@
 import { compare } from '../base/count';
 import type { AccountId, StreamKey } from '../base/ids';
 import type { LocalMs } from '../base/time';
-import type { ClusterModel, StreamModel } from '../cluster/model/cluster-model';
+import type { ClusterModel, ConsumerModel, StreamModel } from '../cluster/model/cluster-model';
 import { keepStreamOf } from './keep-stream';
 import type { FailureLedger } from './ledger';
 import { hasExpired } from './retention';
@@ -50,6 +50,11 @@ function startsAfter(stream: StreamModel | undefined, sequence: FailedMessage['s
   return state !== null && compare(state.firstSeq, sequence) > 0;
 }
 
+/** The ack floor can stay behind a message that has reached `max_deliver`, although nothing is outstanding. */
+function isPast({ ackFloor, delivered, ackPending }: ConsumerModel, sequence: FailedMessage['sequence']): boolean {
+  return compare((ackPending === 0 ? delivered : ackFloor).streamSeq, sequence) >= 0;
+}
+
 /**
  * A consumer's ack floor also passes a message that fails, and one that its stream has removed. So the floor proves
  * that the copy was processed only if no advisory about it can have been missed, and no limit can have removed it.
@@ -61,7 +66,7 @@ function outcomeOfCopy(
   listeningSince: LocalMs | null,
 ): SentAttempt['outcome'] {
   const [consumer, source] = [model.consumers.get(key), model.streams.get(stream)];
-  if (copy === null || consumer === undefined || compare(consumer.ackFloor.streamSeq, copy) < 0) return 'stored';
+  if (copy === null || consumer === undefined || !isPast(consumer, copy)) return 'stored';
   const isAnother = (consumer.created ?? 0) + (source?.clockShift ?? 0) > at + maxClockSkew;
   const mayHaveExpired = source?.config?.retention === 'limits' && startsAfter(source, copy);
   const wasListening = listeningSince !== null && listeningSince <= at;

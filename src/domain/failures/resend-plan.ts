@@ -3,7 +3,7 @@ import type { ConsumerKey } from '../base/ids';
 import { chooseWay, waysOf, type RoutedMessage } from './choose-way';
 import type { FailureLedger } from './ledger';
 import type { DirectOffer, PlannedDirect, PlannedPublishing, ResendChoices, ResendPlan } from './resend';
-import type { Destination, PublishRoute } from './routing';
+import type { PublishDestination, PublishRoute } from './routing';
 import type { SkipReason } from './tracked-message';
 
 /** A message that has been read for a plan. */
@@ -26,7 +26,7 @@ export function countPlan(
   ledger: FailureLedger,
   offerFor: (consumer: ConsumerKey) => DirectOffer,
 ): PlanCounts {
-  const publishing = new Map<Destination, PublishingCount>();
+  const publishing = new Map<PublishDestination, PublishingCount>();
   const direct = new Map<ConsumerKey, { offer: DirectOffer | null; messages: number }>();
   const skipped: Partial<Record<SkipReason, number>> = {};
   const served = new Set<RoutedMessage>();
@@ -72,7 +72,7 @@ class PublishingCount {
   #messages = 0;
   #bytes = 0;
 
-  constructor(private readonly destination: Destination) {}
+  constructor(private readonly destination: PublishDestination) {}
 
   add(size: number, receivers: PublishRoute['receivers'], bystanders: PublishRoute['receivers']): void {
     this.#messages += 1;

@@ -11,7 +11,7 @@ import type { StoredData } from '../config/stream/stored-data';
 import type { SkipReason } from './tracked-message';
 
 /** A stream that messages may be published to, as its leader and those of its consumers have just reported it. */
-export interface Destination {
+export interface PublishDestination {
   readonly stream: StreamKey;
   readonly config: StreamConfig;
   readonly stored: StoredData;
@@ -30,7 +30,7 @@ export interface DestinationConsumer {
 
 /** What would become of a message that is published to one subject. */
 export interface PublishRoute {
-  readonly destination: Destination;
+  readonly destination: PublishDestination;
   /** `null`: the stream would store it. */
   readonly obstacle: SkipReason | null;
   /** The consumers whose filters match the subject under which it would be stored. */
@@ -38,7 +38,7 @@ export interface PublishRoute {
 }
 
 /** Returns a function that finds the route of a subject. Subjects with the same route share one object. */
-export function routerFor(destination: Destination): (subject: string) => PublishRoute {
+export function routerFor(destination: PublishDestination): (subject: string) => PublishRoute {
   const routes = new Map<string, PublishRoute>();
   return (subject) => {
     const obstacle = obstacleOf(destination, subject);
@@ -55,7 +55,7 @@ export function routerFor(destination: Destination): (subject: string) => Publis
   };
 }
 
-function obstacleOf({ stream, config }: Destination, subject: string): SkipReason | null {
+function obstacleOf({ stream, config }: PublishDestination, subject: string): SkipReason | null {
   // An old value would replace the current one.
   if (bucketOf(config.name) !== null) return 'bucket';
   const refusal = subjectRefusal(config.subjects, subject);
@@ -72,6 +72,6 @@ function storedSubject({ subjectTransform: transform }: StreamConfig, subject: s
 }
 
 /** Whether what the stream stores also goes to other streams, or to other subjects. */
-export function passesOn({ copiedTo, config }: Destination): boolean {
+export function passesOn({ copiedTo, config }: PublishDestination): boolean {
   return copiedTo.length > 0 || config.republish !== null;
 }

@@ -105,10 +105,10 @@ export const consumerListPage = apiFamily<Page<StreamConsumers['consumers'][numb
 
 /** The same with each consumer's state. */
 export const consumerStatePage = apiFamily('CONSUMER.LIST', (reply) => {
-  const items = rows(reply, 'consumers', (row) => ({
-    name: field(fields(row), 'name', named(consumerName)),
-    ...consumerInfoOf(fields(row)),
-  }));
+  // On 2.11, a consumer with no server left has a row without a name. It is listed in `missing` too.
+  const items = rows(reply, 'consumers', fields)
+    .filter((row) => optional(row, 'name', text, '') !== '')
+    .map((row) => ({ name: field(row, 'name', named(consumerName)), ...consumerInfoOf(row) }));
   // Conclave's own temporary consumers get no application's messages, so it does not matter if one is silent.
   const silent = rows(reply, 'missing', text).filter(
     (name) => isReader(name) && !items.some((one) => one.name === name),

@@ -1,0 +1,27 @@
+import { expect, it } from 'vitest';
+import type { HeaderLines } from '../account/queries/publish';
+import { carriedHeaders, headerValue } from './copy-headers';
+
+function messageWith(text: string) {
+  const lines = text === '' ? [] : text.split(', ');
+  const fields = lines.map((line) => line.split(': ') as [string, string]);
+  const headerBlock = new TextEncoder().encode(['NATS/1.0', ...lines, '', ''].join('\r\n'));
+  return { headers: { kind: 'read', status: null, fields }, headerBlock } as const;
+}
+const textOf = (lines: HeaderLines) => lines.map((line) => line.join(': ')).join(', ');
+
+it.each([
+  ['', ''],
+  ['A: 1, A: 2', 'A: 1, A: 2'],
+  ['Nats-Rollup: all, Nats-Expected-Last-Sequence: 4, A: 1', 'A: 1'],
+  ['Nats-Msg-Id: first', 'Conclave-Original-Id: first'],
+  ['Conclave-Original-Id: first, Conclave-Stream: S, Nats-Msg-Id: again', 'Conclave-Original-Id: first'],
+  ['Conclave-Stream: S, Nats-Msg-Id: again', ''],
+])('a copy of "%s" carries "%s"', (original, carried) => {
+  expect(textOf(carriedHeaders(messageWith(original)))).toBe(carried);
+});
+
+it('takes the last value of a header, in any case of its name', () => {
+  const message = messageWith('X-To: a, x-to: b');
+  expect([headerValue(message, 'X-TO'), headerValue(message, 'other')]).toEqual(['b', null]);
+});
