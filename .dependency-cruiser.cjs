@@ -65,7 +65,7 @@ const domainFolders = [
   ...within('config', 'schema stream consumer removal form'),
   ...within('actions', 'commands preconditions arrival audit evacuation steps bulk leaders spread'),
   ...within('actions', 'rules maintenance expected'),
-  ...within('account', 'bodies backup queries'),
+  ...within('account', 'bodies protobuf backup queries'),
   ...within('streaming', 'system move'),
   'failures',
   'runs',

@@ -160,6 +160,9 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     listFailures: request('listFailures', { filter, groupBy: null, offset: 0 }, 'total'),
     previewFailures: request('previewFailures', [{ account, id: 1 }], 'problem: null'),
     dismissFailures: request('dismissFailures', { filter, only: null, until: 0, isDismissed: true }, '0'),
+    readSchemas: request('readSchemas', account, 'revision: 0'),
+    // Nothing has this revision, so nothing is saved.
+    saveSchemas: request('saveSchemas', { account, revision: 99, descriptors: '', rules: [] }, 'changed'),
     keepFailures: request('keepFailures', { stream, limits: null }, 'done'),
     planResend: request('planResend', resend, "kind: 'ready'"),
     // No plan has this basis, so the refusal is the run's own and not the role's.

@@ -1,3 +1,4 @@
+import { schemasContract } from './features/schemas';
 import type { AccountQueryFailure } from '../domain/account/queries/queries';
 import type { Need } from '../domain/session/access/grants';
 import { roles, type Rights, type Role } from '../domain/session/access/roles';
@@ -44,6 +45,7 @@ export const contract = {
   ...restoreContract,
   ...routesContract,
   ...runsContract,
+  ...schemasContract,
   ...signInContract,
   ...streamingContract,
   ...usageContract,

@@ -7,6 +7,7 @@ const CommandDialog = lazy(async () => ({ default: (await import('./command-dial
 const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog')).RepairDialog }));
 const VerifyDialog = lazy(async () => ({ default: (await import('./verification/verify-dialog')).VerifyDialog }));
 const ResendDialog = lazy(async () => ({ default: (await import('./failures/resend-dialog')).ResendDialog }));
+const SchemasDialog = lazy(async () => ({ default: (await import('./protobuf/schemas-dialog')).SchemasDialog }));
 const KeepDialog = lazy(async () => ({ default: (await import('./failures/keep-dialog')).KeepDialog }));
 
 /**
@@ -43,6 +44,7 @@ function Opened({ opened, close }: { readonly opened: OpenedDialog; readonly clo
   const onClose = () => close(false);
   if ('verify' in opened) return <VerifyDialog streams={opened.verify} onClose={onClose} />;
   if ('resend' in opened) return <ResendDialog of={opened.resend} onClose={onClose} />;
+  if ('schemas' in opened) return <SchemasDialog account={opened.schemas} rule={opened.rule} onClose={onClose} />;
   if ('keep' in opened) return <KeepDialog stream={opened.keep} onClose={onClose} />;
   const { command, name, targets } = opened;
   if (isRebuild(command))

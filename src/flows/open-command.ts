@@ -1,7 +1,8 @@
+import type { TypeRule } from '../domain/account/protobuf/schemas';
 import type { ResendSource } from '../domain/failures/resend';
 import { createContext, useContext } from 'react';
 import type { Command } from '../domain/actions/commands/command';
-import type { StreamKey } from '../domain/base/ids';
+import type { StreamKey, AccountId } from '../domain/base/ids';
 import type { TargetOption } from './target-choice';
 
 /** The command whose dialog is open. */
@@ -19,6 +20,7 @@ export type OpenedDialog =
   | OpenedCommand
   | ({ readonly verify: readonly StreamKey[] } & Ending)
   | ({ readonly resend: Exclude<ResendSource, { readonly kind: 'rest' }> } & Ending)
+  | ({ readonly schemas: AccountId; readonly rule?: TypeRule } & Ending)
   | ({ readonly keep: StreamKey } & Ending);
 
 type Ending = Pick<OpenedCommand, 'onClose' | 'onSent'>;

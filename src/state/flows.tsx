@@ -1,3 +1,4 @@
+import type { BodyStart } from '../domain/account/bodies/body-start';
 import type { ResendTrouble } from '../domain/failures/resend';
 import { maySendAgain, mayKeepFailures } from '../contract/features/failures';
 import type { OpError } from '../domain/session/access/errors';
@@ -83,6 +84,15 @@ export interface Flows {
     readonly accounts: readonly AccountId[];
   }>;
   readonly KeepButton?: ComponentType<{ readonly stream: StreamKey; readonly isKept: boolean }>;
+  /** Previews a body as Protobuf, or else shows its children. */
+  readonly BodyPreview?: ComponentType<{
+    readonly account: AccountId;
+    readonly subject: string;
+    readonly start: BodyStart;
+    readonly size: number;
+    readonly children: ReactNode;
+  }>;
+  readonly SchemasButton?: ComponentType<{ readonly account: AccountId }>;
   readonly KeyValueBucket?: ComponentType<{ readonly stream: StreamKey }>;
   readonly ObjectStore?: ComponentType<{ readonly stream: StreamKey }>;
   readonly ConsumerFetchScreen?: ComponentType<{ readonly consumer: ConsumerKey }>;
@@ -118,7 +128,7 @@ export interface Flows {
 
 /** A group of controls is offered if any of them may be. Each of its controls then asks for itself. */
 const needs: Readonly<Record<keyof Flows, Need>> = {
-  CommandHost: asks('runCommand'),
+  CommandHost: asks('runCommand', 'startResend', 'saveSchemas'),
   CommandButton: asks('runCommand'),
   StreamActions: asks('runCommand', 'query:message', 'query:publish'),
   BulkActions: (rights) =>
@@ -152,6 +162,8 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   FailureActions: maySendAgain,
   FailureTrouble: asks('query:message'),
   KeepButton: mayKeepFailures,
+  BodyPreview: asks('query:message'),
+  SchemasButton: asks('saveSchemas'),
   KeyValueBucket: asks('query:keyHistory'),
   ObjectStore: asks('query:objectList'),
   StreamMessages: asks('query:message'),

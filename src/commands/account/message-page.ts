@@ -1,5 +1,12 @@
+import { startOf } from '../../domain/account/bodies/body-start';
 import { previewOf } from '../../domain/account/bodies/preview';
-import type { MessageListItem, MessagePage, PageRequest, StreamFacts } from '../../domain/account/queries/messages';
+import {
+  type MessageListItem,
+  type MessagePage,
+  type PageRequest,
+  type StreamFacts,
+  fieldsOf,
+} from '../../domain/account/queries/messages';
 import { add, approximate, compare, max, subtract } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
 import { isSubject } from '../../domain/base/subjects';
@@ -48,8 +55,8 @@ export async function messagePage(deps: PipelineDeps, request: PageRequest, sign
   return ok({ messages: found.map(listItemOf), next, ended, from, state });
 }
 
-export function listItemOf({ seq, subject, time, body }: ScannedMessage): MessageListItem {
-  return { seq, subject, time, size: body.length, preview: previewOf(body) };
+export function listItemOf({ seq, subject, time, body, headers }: ScannedMessage): MessageListItem {
+  return { seq, subject, time, size: body.length, preview: previewOf(body), ...startOf(body, fieldsOf(headers)) };
 }
 
 async function oldestFirst(

@@ -1,6 +1,7 @@
+import { startOf } from '../../domain/account/bodies/body-start';
 import { streamRequest } from '../../domain/config/stream/wire';
 import { previewOf } from '../../domain/account/bodies/preview';
-import type { SequenceRange } from '../../domain/account/queries/messages';
+import { type SequenceRange, fieldsOf } from '../../domain/account/queries/messages';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import type { QueryingPage } from '../../domain/account/queries/querying-page';
 import type { CommandPort, Outcome } from '../../domain/actions/commands/command';
@@ -69,7 +70,14 @@ export class FailureDesk {
     let problem: AccountQueryFailure | null = null;
     const take = ({ account, id }: TrackedMessage, found: StoredMessage | null) => {
       if (found)
-        previews.push({ account, id, subject: found.subject, size: found.body.length, preview: previewOf(found.body) });
+        previews.push({
+          account,
+          id,
+          subject: found.subject,
+          size: found.body.length,
+          preview: previewOf(found.body),
+          ...startOf(found.body, fieldsOf(found.headers)),
+        });
     };
     for (const stream of new Set(messages.map((message) => message.stream))) {
       const own = messages.filter((message) => message.stream === stream);

@@ -19,3 +19,6 @@ export function bucketOf(stream: string): { readonly kind: BucketKind; readonly 
 export function bucketStream(kind: BucketKind, bucket: string): StreamName {
   return streamName(`${prefixes[kind]}${bucket}`);
 }
+
+/** The subject under which a key-value bucket's stream stores a key. */
+export const subjectOfKey = (stream: string, key: string) => `$KV.${bucketOf(stream)?.name ?? stream}.${key}`;

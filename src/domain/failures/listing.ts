@@ -1,3 +1,4 @@
+import type { BodyStart } from '../account/bodies/body-start';
 import type { Preview } from '../account/bodies/preview';
 import type { AccountQueryFailure } from '../account/queries/queries';
 import type { AccountId, ConsumerKey, StreamKey } from '../base/ids';
@@ -116,6 +117,7 @@ export interface FailurePreview extends TrackedRef {
   readonly subject: string;
   readonly size: number;
   readonly preview: Preview;
+  readonly start?: BodyStart;
 }
 
 export interface FailurePreviews {

@@ -1,3 +1,4 @@
+import { SchemasModule } from './schemas/module';
 import type { ModuleClass } from '../session/module';
 import { ActionsModule } from './actions/module';
 import { ActivityModule } from './activity/module';
@@ -50,6 +51,7 @@ export const engineModules: readonly ModuleClass[] = [
   RunsModule,
   StepsModule,
   FailuresModule,
+  SchemasModule,
   MaintenanceModule,
   AssessmentModule,
   StreamingMoveModule,

@@ -2,7 +2,7 @@ import { readTable, writeTable } from './indexed-db';
 
 /** A kind of document. Increment `version` when its format changes; other versions are then left alone. */
 export interface DocumentKind {
-  /** Lower-case letters and dashes, since it is also the name of a file. */
+  /** Lower-case letters, digits and dashes, since it is also the name of a file. */
   readonly name: string;
   readonly version: number;
   /** A damaged document must not pass for none. It stays where it is, and is read as {@link damagedDocument}. */

@@ -1,4 +1,4 @@
-import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
+import { consumerPlace, streamPlace, type ConsumerKey, accountInKey } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import { useOwnConnection } from '../../state/account/use-access';
 import { useAccountQuery } from '../../state/account/use-account-query';
@@ -91,6 +91,7 @@ export function ConsumerFetch({ consumer }: { readonly consumer: ConsumerKey }) 
           {rows.map((row) => (
             <DeliveryRow
               key={row.id}
+              account={accountInKey(stream)}
               row={row}
               canSettle={canSettle && row.delivery.reply !== null}
               ackWait={waited}

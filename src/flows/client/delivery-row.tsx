@@ -1,4 +1,8 @@
-import { memo, useState } from 'react';
+import { MessageBody } from '../protobuf/message-body';
+import { BodyPreview } from '../protobuf/body-preview';
+import { startOf } from '../../domain/account/bodies/body-start';
+import type { AccountId } from '../../domain/base/ids';
+import { memo, useState, useMemo } from 'react';
 import { previewOf } from '../../domain/account/bodies/preview';
 import type { AckResponse } from '../../domain/account/queries/consume';
 import type { DurationMs } from '../../domain/base/time';
@@ -17,6 +21,7 @@ import { describeQueryFailure } from './failure-text';
 import type { DeliveryItem, DeliveryState } from './use-deliveries';
 
 export interface DeliveryRowProps {
+  readonly account: AccountId;
   readonly row: DeliveryItem;
   readonly canSettle: boolean;
   /** Time until redelivery; `null` if unknown or unlimited. */
@@ -41,6 +46,7 @@ const verdicts: readonly {
 
 /** One delivery: its metadata, body and acknowledgement buttons. */
 export const DeliveryRow = memo(function DeliveryRow({
+  account,
   row,
   canSettle,
   ackWait,
@@ -81,7 +87,7 @@ export const DeliveryRow = memo(function DeliveryRow({
         </p>
       )}
       <Headers headers={delivery.headers} />
-      <Body delivery={delivery} />
+      <Body account={account} delivery={delivery} />
       {canSettle && isOpen && (
         <div className="flex flex-wrap gap-2">
           {verdicts.map(({ word, verdict }) => (
@@ -127,16 +133,25 @@ function DeliveryStatus({ t, state }: { readonly t: Translate; readonly state: D
 }
 
 /** Shows a preview that expands to the full body. */
-function Body({ delivery: { body, headers } }: Pick<DeliveryItem, 'delivery'>) {
-  const type = headers?.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '';
+function Body({ account, delivery }: Pick<DeliveryRowProps, 'account'> & Pick<DeliveryItem, 'delivery'>) {
+  const { subject, body } = delivery;
+  const headers = useMemo(() => delivery.headers ?? [], [delivery]);
+  const { start } = useMemo(() => startOf(body, headers), [body, headers]);
   const [isOpen, setOpen] = useState(false);
-  if (body.byteLength === 0) return <PreviewText preview={previewOf(body)} />;
+  const plain = <PreviewText preview={previewOf(body)} />;
+  if (body.byteLength === 0) return plain;
   return (
     <details onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary className="wrap-anywhere">
-        <PreviewText preview={previewOf(body)} />
+        {start ? (
+          <BodyPreview {...{ account, subject, start }} size={body.length}>
+            {plain}
+          </BodyPreview>
+        ) : (
+          plain
+        )}
       </summary>
-      <div className="pt-1.5">{isOpen && <BodyView body={body} contentType={type} />}</div>
+      <div className="pt-1.5">{isOpen && <MessageBody {...{ account, subject, headers, body }} />}</div>
     </details>
   );
 }

@@ -1,9 +1,12 @@
+import { subjectOfKey } from '../../domain/base/bucket-names';
+import { MessageBody } from '../protobuf/message-body';
+import type { HeaderFields } from '../../domain/account/bodies/body-start';
 import { useState } from 'react';
 import * as v from 'valibot';
 import { previewOf } from '../../domain/account/bodies/preview';
 import { isKey, type KeyEntry } from '../../domain/account/queries/buckets';
 import type { Count } from '../../domain/base/count';
-import type { StreamKey } from '../../domain/base/ids';
+import { type StreamKey, streamPlace } from '../../domain/base/ids';
 import { invalidateAccountQuery, useAccountQuery } from '../../state/account/use-account-query';
 import { useMay, useMayRemove } from '../../state/sign-in/use-person';
 import { useKeptState } from '../../state/stored/kept-input';
@@ -82,7 +85,7 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
                 ]}
               />
               <div data-testid="key-body">
-                <Value entry={newest} />
+                <Value stream={stream} name={name} entry={newest} />
               </div>
             </>
           )}
@@ -107,7 +110,11 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
         </div>
       </Panel>
       <Panel title={t('buckets:keys.history')} meta={formatCount(entries?.length ?? null)} padding="none">
-        {entries === null ? <EmptyState title={t('buckets:keys.historyUnknown')} /> : <History entries={entries} />}
+        {entries === null ? (
+          <EmptyState title={t('buckets:keys.historyUnknown')} />
+        ) : (
+          <History stream={stream} name={name} entries={entries} />
+        )}
       </Panel>
       {isWriting && mayWrite && (
         <KeyWriteDialog
@@ -135,12 +142,19 @@ function ValuePlaceholder({ isConnected }: { readonly isConnected: boolean }) {
   );
 }
 
-function Value({ entry: { value } }: { readonly entry: KeyEntry }) {
+type KeyPlace = Pick<KeyPanelProps, 'stream' | 'name'>;
+
+const noHeaders: HeaderFields = [];
+
+function Value({ stream, name, entry: { value } }: KeyPlace & { readonly entry: KeyEntry }) {
   if (value.byteLength === 0) return <PreviewText preview={previewOf(value)} />;
-  return <BodyView body={value} contentType="" />;
+  const place = streamPlace(stream);
+  return (
+    <MessageBody account={place.account} subject={subjectOfKey(place.name, name)} headers={noHeaders} body={value} />
+  );
 }
 
-function History({ entries }: { readonly entries: readonly KeyEntry[] }) {
+function History({ entries, ...place }: KeyPlace & { readonly entries: readonly KeyEntry[] }) {
   const { t } = useTranslation();
   if (entries.length === 0) return <EmptyState title={t('buckets:keys.historyNone')} />;
   return (
@@ -164,7 +178,7 @@ function History({ entries }: { readonly entries: readonly KeyEntry[] }) {
               {entry.isOmitted ? (
                 <p className="text-text-2">{t('buckets:keys.valueOmitted', { sequence: String(entry.revision) })}</p>
               ) : (
-                <Value entry={entry} />
+                <Value {...place} entry={entry} />
               )}
             </div>
           </details>

@@ -1,3 +1,5 @@
+import { useEncoded, EditAsJson, EncodingField } from '../protobuf/encoding-field';
+import { subjectOfKey } from '../../domain/base/bucket-names';
 import { useId, useState } from 'react';
 import * as v from 'valibot';
 import { textOf } from '../../domain/account/bodies/utf8';
@@ -5,7 +7,7 @@ import { bodyOf, lacksContent } from '../../domain/account/queries/body-file';
 import { isKey, isPortableKey } from '../../domain/account/queries/buckets';
 import type { AccountQueryFailure } from '../../domain/account/queries/queries';
 import { count, type Count } from '../../domain/base/count';
-import type { StreamKey } from '../../domain/base/ids';
+import { type StreamKey, streamPlace } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
 import { useRunAccountQuery } from '../../state/account/use-account-query';
 import { useKeptState } from '../../state/stored/kept-input';
@@ -31,6 +33,8 @@ const keyInput = v.object({
   key: v.string(),
   value: v.string(),
   isTextMissing: v.boolean(),
+  /** The Protobuf type that the value is JSON of. Empty: it is text. */
+  type: v.optional(v.string(), ''),
   file: keptFile,
   expected: v.string(),
 });
@@ -55,21 +59,24 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
   const [input, setInput] = useKeptState(`key value\n${stream}\n${name}`, keyInput, () => {
     const text = current === null || current.length > maxTextBytes ? null : textOf(current);
     const isTextMissing = current !== null && text === null;
-    return { key: name, value: text ?? '', isTextMissing, file: null, expected: String(revision) };
+    return { key: name, value: text ?? '', isTextMissing, type: '', file: null, expected: String(revision) };
   });
   const change = (part: Partial<typeof input>) => setInput((before) => ({ ...before, ...part }));
-  const { key, value, isTextMissing, file, expected } = input;
+  const { key, value, isTextMissing, type, file, expected } = input;
+  const { account, name: streamName } = streamPlace(stream);
+  const origin = { account, subject: subjectOfKey(streamName, key), headers: [] };
+  const encoded = useEncoded(account, file === null ? type : '', value);
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
   const isNumber = /^\d{0,19}$/.test(expected.trim());
   const fault = !isKey(key) ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
-  const refused = lacksContent(file) ? t('client:file.lacking') : fault;
+  const refused = lacksContent(file) ? t('client:file.lacking') : encoded?.ok === false ? encoded.error : fault;
 
   const write = async () => {
     if (busy) return;
     setBusy(true);
     setProblem(null);
-    const bytes = bodyOf(value, file);
+    const bytes = encoded?.ok ? encoded.value : bodyOf(value, file);
     const wanted = expected.trim() === '' ? null : count(BigInt(expected.trim()));
     const answer = await ask('keyWrite', { stream, key, write: { kind: 'put', value: bytes, revision: wanted } });
     setBusy(false);
@@ -124,6 +131,16 @@ export function KeyWriteDialog({ stream, name, current, revision, onClose }: Key
           {...(isTextMissing ? { hint: t('buckets:keys.notText') } : {})}
           onChange={(event) => change({ value: event.target.value })}
         />
+        {current !== null && type === '' && file === null && (
+          <EditAsJson
+            {...origin}
+            body={current}
+            onEdit={(chosen, json) => change({ type: chosen, value: json, isTextMissing: false })}
+          />
+        )}
+        {file === null && (
+          <EncodingField {...origin} type={type} encoded={encoded} onType={(chosen) => change({ type: chosen })} />
+        )}
         <BodyFileField label={t('buckets:keys.file')} file={file} onFile={(chosen) => change({ file: chosen })} />
         <TextField
           label={t('buckets:keys.expected')}

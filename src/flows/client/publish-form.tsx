@@ -1,5 +1,5 @@
 import { X } from 'lucide-react';
-import { useId } from 'react';
+import { useId, type ReactNode } from 'react';
 import { maxPublishCount } from '../../domain/account/queries/publish';
 import { firstSubject, type DraftFaults, type PublishDraft } from '../../domain/account/queries/publish-draft';
 import { subjectRefusal } from '../../domain/account/queries/publish-subject';
@@ -21,7 +21,7 @@ export interface PublishFormProps {
 }
 
 /** The fields of the publish form. */
-export function PublishForm(props: PublishFormProps & { readonly isSingle?: boolean }) {
+export function PublishForm(props: PublishFormProps & { readonly isSingle?: boolean; readonly encoding?: ReactNode }) {
   const { t } = useTranslation();
   const { draft, onChange, isSingle = false } = props;
   return (
@@ -39,6 +39,7 @@ export function PublishForm(props: PublishFormProps & { readonly isSingle?: bool
       )}
       <SubjectField {...props} />
       <BodyField {...props} />
+      {props.encoding}
       {draft.mode === 'many' && <BulkFields {...props} />}
       <Headers {...props} />
       <Checks {...props} />

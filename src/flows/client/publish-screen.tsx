@@ -1,3 +1,4 @@
+import { useDraftEncoding } from './use-draft-encoding';
 import { useState } from 'react';
 import * as v from 'valibot';
 import type { StreamMessage } from '../../domain/account/queries/messages';
@@ -132,12 +133,13 @@ function Publisher({
   const mayPurge = useMayRun('streamPurge');
   const headers = headerLinesOf(draft);
   const faults = faultsOf(draft);
+  const { sent, fault, field } = useDraftEncoding(stream, draft, original, change);
   const question = useQuestion({ stream });
   const questionFor = (count: number) => question('publish', 'guard:publish', { count, subject: named(draft.subject) });
   const send = async (confirmed: { readonly rollupBasis?: string } = {}) => {
     if (sending) return;
     setSending(true);
-    const publication = original === null ? publicationOf(draft) : republicationOf(original, draft);
+    const publication = original === null ? publicationOf(sent) : republicationOf(original, sent);
     const result = await ask('publish', { stream, publication, ...confirmed });
     const check = original !== null && result.ok ? await readBack(ask, stream, result.value, publication) : null;
     setSending(false);
@@ -151,18 +153,25 @@ function Publisher({
   const obstacle = original === null ? null : republishRefusal(model?.config ?? null, draft.subject);
   const refused =
     obstacle === null
-      ? (refusalOf(t, { canSend, isRunning, faults }) ?? prohibitionOf(t, draft, model, mayPurge))
+      ? (refusalOf(t, { canSend, isRunning, faults }) ?? fault ?? prohibitionOf(t, draft, model, mayPurge))
       : t(`messages:again.refusal.${obstacle}`);
   return (
     <div className="grid items-start gap-4 @4xl:grid-cols-[minmax(0,1.2fr)_minmax(0,1fr)]">
       {original !== null && (
         <div className="min-w-0 @4xl:col-span-2">
-          <RepublishPanel stream={stream} message={original} draft={draft} />
+          <RepublishPanel stream={stream} message={original} draft={sent} />
         </div>
       )}
       <Panel title={t('client:publish.message')}>
         <form noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
-          <PublishForm draft={draft} faults={faults} model={model} onChange={change} isSingle={original !== null} />
+          <PublishForm
+            draft={draft}
+            faults={faults}
+            model={model}
+            onChange={change}
+            isSingle={original !== null}
+            encoding={field}
+          />
           <div className="flex flex-wrap gap-2">
             {isRollup(headers) ? (
               <Button

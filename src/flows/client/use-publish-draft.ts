@@ -12,7 +12,7 @@ onHolderChange(() => drafts.clear());
 
 const text = v.string();
 const keptDraft = v.object({
-  ...{ mode: v.picklist(['one', 'many']), subject: text, body: text, file: keptFile },
+  ...{ mode: v.picklist(['one', 'many']), subject: text, body: text, type: v.optional(text, ''), file: keptFile },
   headers: v.pipe(v.array(v.object({ name: text, value: text })), v.readonly()),
   ...{ id: text, lastSequence: text, lastSubjectSequence: text, ttl: text, from: text, count: text, every: text },
 });

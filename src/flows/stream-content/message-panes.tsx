@@ -1,6 +1,6 @@
 import { useEffect, useRef, type ReactNode, type UIEvent } from 'react';
 import type { StreamFacts } from '../../domain/account/queries/messages';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { streamPlace, type StreamKey, accountInKey } from '../../domain/base/ids';
 import { useClusterKey } from '../../state/use-page-search';
 import { paths } from '../../text/paths';
 import { offerFocus } from '../../ui/offer-focus';
@@ -52,7 +52,15 @@ export function MessagePanes(props: MessagePanesProps) {
             : 'hidden min-h-60 min-w-0 flex-[5] flex-col @5xl:flex'
         }
       >
-        <MessageTable rows={rows} selected={selected} href={href} onEnd={onEnd} search={search} state={state} />
+        <MessageTable
+          account={accountInKey(stream)}
+          rows={rows}
+          selected={selected}
+          href={href}
+          onEnd={onEnd}
+          search={search}
+          state={state}
+        />
         {children}
       </div>
       {selected !== null && (

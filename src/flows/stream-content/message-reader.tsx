@@ -1,8 +1,9 @@
+import { MessageBody } from '../protobuf/message-body';
 import { ChevronDown, ChevronUp, Download, X } from 'lucide-react';
 import { useCallback, useEffect, useRef, type Ref } from 'react';
-import type { StreamMessage as StoredMessage } from '../../domain/account/queries/messages';
+import { type StreamMessage as StoredMessage, fieldsOf } from '../../domain/account/queries/messages';
 import type { Count } from '../../domain/base/count';
-import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { streamPlace, type StreamKey, accountInKey } from '../../domain/base/ids';
 import {
   invalidateAccountQuery,
   useAccountQuery,
@@ -131,8 +132,6 @@ function MessageDetails({ message, stream }: { readonly message: StoredMessage; 
   const { subject, time, timeText, body, opened, headers } = message;
   const file = (bytes: Uint8Array, ending: string) =>
     saveFile(new Blob([new Uint8Array(bytes)]), `${streamPlace(stream).name}-${String(message.seq)}${ending}`);
-  const contentType =
-    headers.kind === 'read' ? (headers.fields.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '') : '';
   return (
     <>
       <KeyValues
@@ -172,10 +171,12 @@ function MessageDetails({ message, stream }: { readonly message: StoredMessage; 
         ) : (
           <>
             {opened !== null && <DecompressionNote opened={opened} packed={body.length} />}
-            <BodyView
+            <MessageBody
               key={String(message.seq)}
+              account={accountInKey(stream)}
+              subject={subject}
+              headers={fieldsOf(headers)}
               body={opened?.kind === 'opened' ? opened.bytes : body}
-              contentType={contentType}
             />
             {opened?.kind === 'opened' && (
               <div>

@@ -1,6 +1,8 @@
+import { BodyPreview } from '../protobuf/body-preview';
+import type { AccountId } from '../../domain/base/ids';
 import { useMemo } from 'react';
 import type { Preview } from '../../domain/account/bodies/preview';
-import type { StreamFacts } from '../../domain/account/queries/messages';
+import type { StreamFacts, MessageListItem } from '../../domain/account/queries/messages';
 import { add, subtract, type Count } from '../../domain/base/count';
 import { formatBytes, formatCount } from '../../text/format';
 import type { Column } from '../../ui/data-table/column';
@@ -16,6 +18,7 @@ import type { MessageListRow } from './message-rows';
 import type { MessagesSearch } from './messages-search-params';
 
 interface MessageTableProps {
+  readonly account: AccountId;
   readonly rows: readonly MessageListRow[];
   readonly selected: Count | null;
   readonly href: (message: string) => string;
@@ -25,9 +28,9 @@ interface MessageTableProps {
 }
 
 /** Lists messages and the gaps between them. */
-export function MessageTable({ rows, selected, href, onEnd, search, state }: MessageTableProps) {
+export function MessageTable({ account, rows, selected, href, onEnd, search, state }: MessageTableProps) {
   const { t } = useTranslation();
-  const columns = useMemo(() => messageColumns(t), [t]);
+  const columns = useMemo(() => messageColumns(t, account), [t, account]);
   return (
     <div className="flex min-h-0 flex-1 flex-col rounded-panel border border-line bg-panel">
       <DataTable
@@ -62,7 +65,7 @@ function Empty({ search, state }: Pick<MessageTableProps, 'search' | 'state'>) {
   );
 }
 
-function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
+function messageColumns(t: Translate, account: AccountId): readonly Column<MessageListRow>[] {
   return [
     {
       id: 'seq',
@@ -119,15 +122,16 @@ function messageColumns(t: Translate): readonly Column<MessageListRow>[] {
         preview_is_cut: (row) =>
           row.kind === 'message' ? row.message.preview.kind !== 'empty' && row.message.preview.cut : null,
       },
-      cell: (row) =>
-        row.kind === 'message' &&
-        (row.message.match === undefined ? (
-          <PreviewText preview={row.message.preview} />
-        ) : (
-          <MatchText match={row.message.match} />
-        )),
+      cell: (row) => row.kind === 'message' && <Contents account={account} message={row.message} />,
     },
   ];
+}
+
+function Contents({ account, message }: { readonly account: AccountId; readonly message: MessageListItem }) {
+  const { subject, size, start, preview, match } = message;
+  const plain = match === undefined ? <PreviewText preview={preview} /> : <MatchText match={match} />;
+  if (start === undefined || match?.isInHeaders) return plain;
+  return <BodyPreview {...{ account, subject, size, start }}>{plain}</BodyPreview>;
 }
 
 function sequenceText(row: MessageListRow): string {

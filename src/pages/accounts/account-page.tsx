@@ -36,6 +36,7 @@ export function AccountPage({ account: id }: { readonly account: AccountId }) {
   const key = useClusterKey();
   const poll = useAccountUsage();
   const nameOf = useAccountNames();
+  const { SchemasButton } = useFlows();
   const list = poll.value;
   const account = list?.accounts.find((one) => one.id === id);
   if (list === null || account === undefined) {
@@ -68,6 +69,7 @@ export function AccountPage({ account: id }: { readonly account: AccountId }) {
         jetStream !== null && (
           <>
             <ButtonLink href={paths.streams(key, { account: id })}>{t('accounts:column.streams')}</ButtonLink>
+            {SchemasButton && <SchemasButton account={id} />}
             {accessHref !== null && <ButtonLink href={accessHref}>{t('accounts:view.access')}</ButtonLink>}
           </>
         )

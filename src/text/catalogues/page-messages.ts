@@ -12,6 +12,7 @@ import clients from './en/clients';
 import consumer from './en/consumer';
 import balance from './en/balance';
 import copies from './en/copies';
+import protobuf from './en/protobuf';
 import refusals from './en/refusals';
 import removal from './en/removal';
 import effects from './en/effects';
@@ -94,6 +95,7 @@ export const pageMessages = {
   overview,
   palette,
   placement,
+  protobuf,
   report,
   runs,
   servers,

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { likelyFormats, type BodyFormat } from '../../domain/account/bodies/body-format';
 import type { BodyLine } from '../../domain/account/bodies/lines';
 import { Segmented } from '../../ui/segmented';
@@ -13,18 +13,29 @@ interface BodyViewProps {
   readonly body: Uint8Array;
   /** The content type from a header; empty if there is none. */
   readonly contentType: string;
+  /** The body as Protobuf, which takes the account's schemas to read. */
+  readonly protobuf: {
+    readonly lines: readonly BodyLine[] | null;
+    /** `certain` puts it before the other formats, and `likely` only before text and bytes. */
+    readonly odds: 'certain' | 'likely' | 'unlikely';
+    /** Shown above the fields. */
+    readonly controls: ReactNode;
+  };
 }
 
-const forms: readonly BodyFormat[] = ['text', 'json', 'msgpack', 'cbor', 'hex'];
+const forms: readonly BodyFormat[] = ['text', 'json', 'msgpack', 'cbor', 'protobuf', 'hex'];
 
 /**
  * Shows a body in its most likely format, and in others on demand. The bytes are untrusted and never rendered as
  * markup.
  */
-export function BodyView({ body, contentType }: BodyViewProps) {
+export function BodyView({ body, contentType, protobuf }: BodyViewProps) {
   const { t } = useTranslation();
   const [chosen, choose] = useState<BodyFormat | null>(null);
-  const likely = useMemo(() => likelyFormats(body, contentType), [body, contentType]);
+  const likely = useMemo(
+    () => withProtobuf(likelyFormats(body, contentType), protobuf.odds),
+    [body, contentType, protobuf.odds],
+  );
   const read = useDecodedBody(body, chosen === null ? likely : [chosen]);
   return (
     <div className="flex min-h-0 flex-col gap-2">
@@ -34,9 +45,19 @@ export function BodyView({ body, contentType }: BodyViewProps) {
         options={forms.map((id) => ({ id, label: t(`messages:body.forms.${id}`) }))}
         onChoose={choose}
       />
-      {read === null ? <Skeleton label={t('ui:loading')} lines={4} /> : <Shown body={body} read={read} />}
+      {read?.form === 'protobuf' && protobuf.controls}
+      {read === null ? (
+        <Skeleton label={t('ui:loading')} lines={4} />
+      ) : (
+        <Shown body={body} read={read.form === 'protobuf' ? { ...read, lines: protobuf.lines } : read} />
+      )}
     </div>
   );
+}
+
+function withProtobuf(formats: readonly BodyFormat[], odds: BodyViewProps['protobuf']['odds']): readonly BodyFormat[] {
+  if (odds === 'unlikely') return formats;
+  return [...formats.filter((format) => odds === 'likely' && format !== 'text' && format !== 'hex'), 'protobuf'];
 }
 
 function Shown({ body, read }: { readonly body: Uint8Array; readonly read: DecodedBodyView }) {
@@ -79,7 +100,7 @@ function useDecodedBody(body: Uint8Array, wanted: readonly BodyFormat[]): Decode
 
 async function firstThatReads(body: Uint8Array, wanted: readonly BodyFormat[]): Promise<DecodedBodyView> {
   for (const form of wanted) {
-    if (form === 'hex' || form === 'text') return { form, lines: null };
+    if (form === 'hex' || form === 'text' || form === 'protobuf') return { form, lines: null };
     const lines = await decodeBodyLines(form, body);
     if (lines !== null) return { form, lines };
   }

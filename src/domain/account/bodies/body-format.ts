@@ -1,11 +1,11 @@
 import { isReadable, textOf } from './utf8';
 
 /** A way to display a message body. */
-export type BodyFormat = 'text' | 'json' | 'msgpack' | 'cbor' | 'hex';
+export type BodyFormat = 'text' | 'json' | 'msgpack' | 'cbor' | 'protobuf' | 'hex';
 
 /** Larger bodies are shown only as bytes. */
 export const maxTextBytes = 4 * 1024 * 1024;
-/** The largest MessagePack or CBOR body to decode. */
+/** The largest MessagePack, CBOR or Protobuf body to decode. */
 export const maxBinaryDecodeBytes = 1024 * 1024;
 
 /**

@@ -32,3 +32,6 @@ export function isReadable(text: string): boolean {
   const controls = start.match(/[\p{Cc}]/gu)?.filter((character) => !/\s/.test(character)).length ?? 0;
   return controls / start.length <= maxControlShare;
 }
+
+/** Most Protobuf messages have control characters, or start with the line feed that is the tag of a text in field 1. */
+export const isPlainText = (text: string) => !/^\n|[^\P{Cc}\t\n\r]/u.test(text);

@@ -1,3 +1,4 @@
+import type { BodyStart } from '../bodies/body-start';
 import type { Count } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
 import type { LocalMs, ServerMs } from '../../base/time';
@@ -47,6 +48,7 @@ export interface MessageListItem {
   /** The body size in bytes. */
   readonly size: number;
   readonly preview: Preview;
+  readonly start?: BodyStart;
   /** What a search found in it. */
   readonly match?: Excerpt & { readonly isInHeaders?: true };
 }
@@ -71,6 +73,8 @@ export type MessageHeaders =
   | { readonly kind: 'read'; readonly fields: readonly (readonly [name: string, value: string])[] }
   /** Malformed headers; `block` has the raw bytes. */
   | { readonly kind: 'unreadable'; readonly block: Uint8Array };
+
+export const fieldsOf = (headers: MessageHeaders) => (headers.kind === 'read' ? headers.fields : []);
 
 /** The result of decompressing a body. */
 export type DecompressedBody =

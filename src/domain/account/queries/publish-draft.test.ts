@@ -149,7 +149,7 @@ describe('an arbitrary draft', () => {
   const any = fc.record({
     ...{ mode: fc.constantFrom('one' as const, 'many' as const), subject: text, body: text, file: fc.constant(null) },
     ...{ headers: fc.array(header, { maxLength: 2 }), id: text, lastSequence: text, lastSubjectSequence: text },
-    ...{ ttl: text, from: text, count: text, every: text },
+    ...{ ttl: text, from: text, count: text, every: text, type: fc.constant('') },
   });
 
   test.prop([any])('is either invalid or sent as typed', (typed) => {

@@ -15,6 +15,8 @@ export interface PublishDraft {
   readonly mode: 'one' | 'many';
   readonly subject: string;
   readonly body: string;
+  /** The Protobuf type that the text body is JSON of. Empty: the text is sent as it is. */
+  readonly type: string;
   /** Replaces the text body. */
   readonly file: BodyFile | null;
   readonly headers: readonly { readonly name: string; readonly value: string }[];
@@ -28,7 +30,7 @@ export interface PublishDraft {
 }
 
 export const emptyDraft: PublishDraft = {
-  ...{ mode: 'one', subject: '', body: '', file: null, headers: [] },
+  ...{ mode: 'one', subject: '', body: '', type: '', file: null, headers: [] },
   ...{ id: '', lastSequence: '', lastSubjectSequence: '', ttl: '' },
   ...{ from: '1', count: '60', every: '1000' },
 };

@@ -34,7 +34,7 @@ export function withEditedId(
   change: Partial<PublishDraft>,
   unique: string,
 ): Partial<PublishDraft> {
-  const isEdit = ['subject', 'body', 'file', 'headers'].some((field) => field in change);
+  const isEdit = ['subject', 'body', 'type', 'file', 'headers'].some((field) => field in change);
   return isEdit && id.startsWith(firstId(message)) ? { ...change, id: `${firstId(message)}-${unique}` } : change;
 }
 

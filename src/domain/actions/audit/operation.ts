@@ -54,6 +54,7 @@ const natures = {
   maintenanceCancel: 'own',
   serverMute: 'own',
   serverUnmute: 'own',
+  schemasSave: 'own',
   expectedSave: 'own',
   expectedKeep: 'own',
   expectedDrop: 'own',

@@ -1,3 +1,4 @@
+import { useFlows } from '../../../state/flows';
 import type { NameKind } from '../../../ui/names/name-scope';
 import { Button } from '../../../ui/button';
 import { exportedTime } from '../../../widgets/exported';
@@ -113,10 +114,16 @@ function contentColumns(t: Translate): readonly Column<FailureRow>[] {
       header: t('messages:preview'),
       width: 'minmax(7rem, 4fr)',
       priority: 3,
-      cell: ({ contents }) => contents && <PreviewText preview={contents.preview} />,
+      cell: ({ contents }) => contents && <Contents {...contents} />,
       value: ({ contents }) => (contents?.preview.kind === 'text' ? contents.preview.text : null),
     },
   ];
+}
+
+function Contents({ account, subject, size, start, preview }: FailurePreview) {
+  const { BodyPreview } = useFlows();
+  const plain = <PreviewText preview={preview} />;
+  return start && BodyPreview ? <BodyPreview {...{ account, subject, size, start }}>{plain}</BodyPreview> : plain;
 }
 
 const text = (words: string) => <bdi title={words}>{words}</bdi>;

@@ -79,6 +79,7 @@ export default {
     maintenanceCancel: 'Cancel maintenance',
     serverMute: 'Mute for maintenance',
     serverUnmute: 'Cancel maintenance mute',
+    schemasSave: 'Change Protobuf schemas',
     expectedSave: 'Save expected assets',
     expectedKeep: 'Keep as expected',
     expectedDrop: 'Remove from expected',

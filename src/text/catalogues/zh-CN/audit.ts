@@ -77,6 +77,7 @@ export default {
     maintenanceCancel: '取消维护',
     serverMute: '为维护而静默',
     serverUnmute: '取消维护静默',
+    schemasSave: '更改 Protobuf 模式',
     expectedSave: '保存预期资源',
     expectedKeep: '设为预期资源',
     expectedDrop: '移出预期资源',

@@ -1,0 +1,91 @@
+import { maxDescriptorsLength, maxSchemaBytes } from './schemas';
+import { messagesOf, baseName, linkFiles } from './link-files';
+import { decodeText } from '../../../lib/unicode-text';
+import { lineNaming, parseProto } from './parse-proto';
+import { storedFiles, wellKnownFiles, filesInSet, storedText, registryOf } from './descriptor-set';
+import type { SchemaFault } from './schema-fault';
+import { type Result, err, ok } from '../../../lib/result';
+import { create } from '@bufbuild/protobuf';
+import { FileDescriptorProtoSchema, type FileDescriptorProto } from '@bufbuild/protobuf/wkt';
+
+/** A `.proto` file or a descriptor set, as a person has chosen it. */
+export type SchemaFile = Pick<File, 'name' | 'size' | 'arrayBuffer'>;
+
+/** Parsing keeps the page busy. A descriptor set may be larger, because it often holds all comments too. */
+const maxFileBytes = { text: 1024 * 1024, set: 16 * 1024 * 1024 } as const;
+
+/** A file as it is stored, with its text if it has just been parsed. */
+interface ReadFile {
+  readonly file: FileDescriptorProto;
+  readonly text?: string;
+}
+
+/** Returns an account's descriptors with these files, each in place of one with the same name and package. */
+export async function addSchemaFiles(
+  descriptors: string,
+  chosen: readonly SchemaFile[],
+): Promise<Result<string, SchemaFault>> {
+  const files = new Map<string, ReadFile>(storedFiles(descriptors).map((file) => [file.name, { file }]));
+  for (const one of chosen) {
+    const read = await readSchemaFile(one);
+    if (!read.ok) return read;
+    for (const { file, ...rest } of read.value) {
+      const kept = essentialsOf(file);
+      if (wellKnownFiles.some(({ name }) => name === kept.name)) continue;
+      files.delete(kept.name);
+      files.set(kept.name, { ...rest, file: kept });
+    }
+  }
+  const stored = compile([...files.values()].map(({ file }) => file));
+  if (stored.ok || !('name' in stored.error)) return stored;
+  const { file, name, kind } = stored.error;
+  const written = kind === 'duplicate' ? name.slice(name.lastIndexOf('.') + 1) : name;
+  return err({ ...stored.error, line: lineNaming(files.get(file)?.text ?? '', written) });
+}
+
+/** Fails if another file uses its types. */
+export function removeSchemaFile(descriptors: string, name: string): Result<string, SchemaFault> {
+  return compile(storedFiles(descriptors).filter((file) => file.name !== name));
+}
+
+async function readSchemaFile(chosen: SchemaFile): Promise<Result<readonly ReadFile[], SchemaFault>> {
+  const place = { file: chosen.name, line: null };
+  const isText = /\.proto(\.txt)?$/i.test(chosen.name);
+  const limit = maxFileBytes[isText ? 'text' : 'set'];
+  if (chosen.size > limit) return err({ kind: 'fileTooLarge', ...place, limit });
+  const buffer = await chosen.arrayBuffer().catch(() => null);
+  if (buffer === null) return err({ kind: 'notSchema', ...place });
+  const bytes = new Uint8Array(buffer);
+  const set = filesInSet(bytes);
+  if (set?.[0] && set.every(({ name }) => name.endsWith('.proto'))) return ok(set.map((file) => ({ file })));
+  if (!isText) return err({ kind: 'notSchema', ...place });
+  const text = decodeText(bytes).replace(/\r\n?/g, '\n');
+  const parsed = parseProto(chosen.name, text);
+  return parsed.ok ? ok([{ file: parsed.value, text }]) : parsed;
+}
+
+/** Names a file by its package, so that it is the same file wherever it was chosen from. Drops what no body needs. */
+function essentialsOf(file: FileDescriptorProto): FileDescriptorProto {
+  const { package: inPackage, syntax, edition, dependency, messageType, enumType, options } = file;
+  for (const [, message] of messagesOf(file)) message.extension = [];
+  return create(FileDescriptorProtoSchema, {
+    name: [...inPackage.split('.').filter(Boolean), baseName(file.name)].join('/'),
+    ...{ package: inPackage, syntax, dependency, messageType, enumType },
+    ...(syntax === 'editions' && { edition }),
+    ...(options?.features && { options: { features: options.features } }),
+  });
+}
+
+function compile(files: readonly FileDescriptorProto[]): Result<string, SchemaFault> {
+  const linked = linkFiles(files);
+  if (!linked.ok) return linked;
+  const place = { file: files.at(-1)?.name ?? '', line: null };
+  const text = storedText(linked.value);
+  if (text.length > maxDescriptorsLength) return err({ kind: 'allTooLarge', ...place, limit: maxSchemaBytes });
+  try {
+    registryOf(linked.value);
+    return ok(text);
+  } catch (error) {
+    return err({ kind: 'invalid', ...place, detail: error instanceof Error ? error.message : '' });
+  }
+}

@@ -1,0 +1,108 @@
+import { showUnknownFields, parseApartFromUnknown } from './unknown-fields';
+import { type Result, err, ok } from '../../../lib/result';
+import { fitOf } from './type-fit';
+import { wireFields } from '../bodies/protobuf-fields';
+import { storedFiles, registryOf } from './descriptor-set';
+import {
+  equals,
+  fromBinary,
+  fromJson,
+  toBinary,
+  toJson,
+  type DescMessage,
+  type FileRegistry,
+  type JsonValue,
+} from '@bufbuild/protobuf';
+import { nestedTypes, reflect } from '@bufbuild/protobuf/reflect';
+
+/** `detail`: the library's own words. */
+export type DecodeFault =
+  | { readonly kind: 'unknownType' | 'mismatch' }
+  | { readonly kind: 'notJson'; readonly detail: string };
+
+/** Guessing tries every type, so it is done only with bodies up to this size. */
+const maxGuessedBytes = 64 * 1024;
+
+/** The message types of an account's schemas. Their JSON is the standard one, in which 64-bit numbers are strings. */
+export class ProtobufTypes {
+  /** Each file with the full names of its message types. */
+  readonly files: readonly { readonly name: string; readonly types: readonly string[] }[];
+  readonly names: readonly string[];
+  readonly #registry: FileRegistry;
+  readonly #own: readonly DescMessage[];
+
+  /** Throws if the descriptors are not valid. */
+  constructor(descriptors: string) {
+    const files = storedFiles(descriptors);
+    const registry = registryOf(files);
+    const typesOf = (name: string) => {
+      const file = registry.getFile(name);
+      return [...(file ? nestedTypes(file) : [])].filter((type) => type.kind === 'message');
+    };
+    this.#registry = registry;
+    this.#own = files.flatMap(({ name }) => typesOf(name));
+    this.files = files.map(({ name }) => ({ name, types: typesOf(name).map(({ typeName }) => typeName) }));
+    this.names = this.#own.map(({ typeName }) => typeName).sort();
+  }
+
+  /** The type that has all the message's fields, and the fewest others. Another type may well be the right one. */
+  guess(body: Uint8Array): string | null {
+    const fields = body.length === 0 || body.length > maxGuessedBytes ? null : wireFields(body);
+    if (fields === null) return null;
+    const fitting = this.#own.flatMap((type) => {
+      const fit = fitOf(type, fields);
+      return fit?.unknown === 0 ? [{ ...fit, name: type.typeName }] : [];
+    });
+    // A type that knows what is inside a field explains more than one that takes the field for bytes.
+    return fitting.sort((a, b) => b.known - a.known || a.unused - b.unused)[0]?.name ?? null;
+  }
+
+  decode(name: string, body: Uint8Array, unknown: 'readable' | 'exact' = 'readable'): Result<JsonValue, DecodeFault> {
+    const type = this.#registry.getMessage(name);
+    if (type === undefined) return err({ kind: 'unknownType' });
+    const fields = wireFields(body);
+    if (fields === null || fitOf(type, fields) === null) return err({ kind: 'mismatch' });
+    try {
+      const message = fromBinary(type, body);
+      const json = toJson(type, message, { registry: this.#registry });
+      showUnknownFields(reflect(type, message), json, unknown);
+      return ok(json);
+    } catch (error) {
+      return err({ kind: 'notJson', detail: detailOf(error) });
+    }
+  }
+
+  /** Fails with the reason, in the library's own words. */
+  encode(name: string, text: string): Result<Uint8Array, string> {
+    const type = this.#registry.getMessage(name);
+    if (type === undefined) return err(`unknown type ${name}`);
+    try {
+      const { json, restore } = parseApartFromUnknown(withLongNumbersQuoted(text));
+      const message = fromJson(type, json, { registry: this.#registry });
+      restore(reflect(type, message));
+      return ok(toBinary(type, message));
+    } catch (error) {
+      return err(detailOf(error));
+    }
+  }
+
+  /** The message as JSON to be edited. `null`: encoding that JSON would not give the same message. */
+  editable(name: string, body: Uint8Array): string | null {
+    const [type, json] = [this.#registry.getMessage(name), this.decode(name, body, 'exact')];
+    if (type === undefined || !json.ok) return null;
+    const text = JSON.stringify(json.value, null, 2);
+    const again = this.encode(name, text);
+    const options = { registry: this.#registry, unpackAny: true, unknown: true };
+    return again.ok && equals(type, fromBinary(type, body), fromBinary(type, again.value), options) ? text : null;
+  }
+}
+
+const detailOf = (error: unknown) => (error instanceof Error ? error.message : '');
+
+/** `JSON.parse` would round them. As strings, which the standard allows for any number, they stay exact. */
+function withLongNumbersQuoted(text: string): string {
+  const stringOrNumber = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?/g;
+  return text.replace(stringOrNumber, (token) =>
+    /^-?\d{16,20}$/.test(token) && !Number.isSafeInteger(Number(token)) ? `"${token}"` : token,
+  );
+}
