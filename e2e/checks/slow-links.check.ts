@@ -6,7 +6,7 @@ import type { LineSpeed } from '../../scripts/cluster/slow-line.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import type { FetchResult } from '../../src/domain/account/queries/consume';
+import type { FetchResult } from '../../src/domain/account/consume';
 import type { Incident } from '../../src/domain/cluster/diagnosis/incident';
 import type { ServerModel } from '../../src/domain/cluster/model/cluster-model';
 import { isLate, isNotResponding } from '../../src/domain/cluster/model/presence';

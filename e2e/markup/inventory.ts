@@ -1,4 +1,4 @@
-import type { ConsumerInfoResult } from '../../src/domain/account/queries/consumer';
+import type { ConsumerInfoResult } from '../../src/domain/account/consumer';
 import type {
   AccountClaims,
   AccountInfoReply,

@@ -1,7 +1,7 @@
 import { ExtData } from '@msgpack/msgpack';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import type { TopicName } from '../../src/contract/contract';
-import type { JobRequest, JobUpdate } from '../../src/domain/account/queries/client-queries';
+import type { JobRequest, JobUpdate } from '../../src/domain/account/client-queries';
 import type { CommandKind, Outcome } from '../../src/domain/actions/commands/command';
 import { roles, type Rights } from '../../src/domain/session/access/roles';
 import { Codec, extension } from '../../src/engine/codec';

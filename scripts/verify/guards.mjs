@@ -12,6 +12,7 @@ const within = (folder, names) => names.split(/\s+/).map((name) => `${folder}/${
 
 const diagnosis = 'src/domain/cluster/diagnosis';
 const peerChanges = ['src/commands/peer-change/', ...within('src/domain/actions', 'arrival/ preconditions/')];
+const contents = 'account/ backups/ buckets/ messages/ publishing/';
 const exampleOf = (/** @type {string} */ name) => `docs/operate/examples/${name}`;
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
@@ -19,10 +20,10 @@ export const guards = {
   // It takes two minutes, so it runs after any change to what the browser shows.
   screens: [...within('src', 'app/ flows/ pages/ state/ text/ ui/ widgets/ service/walls/'), 'public/'],
   browser: [
-    ...within('src/flows', 'client/ restore/ stream-content/'),
-    ...within('src/state', 'account/ sign-in/ stored/'),
+    ...within('src/flows', 'account/ backups/ buckets/ fetch/ messages/ publishing/'),
+    ...within('src/state', 'account/ buckets/ messages/ sign-in/ stored/'),
     ...within('src/engine', 'sign-in/ storage/'),
-    ...within('src/widgets', 'body/ credentials/'),
+    ...within('src/widgets', 'messages/ credentials/'),
     ...within('src/app', 'demo/ i18n/'),
     ...within('src/pages', 'buckets/ connect/'),
     'scripts/start.mjs',
@@ -33,8 +34,10 @@ export const guards = {
   'matrix/faults': ['src/commands/*', ...within('src/domain/actions', 'commands/ rules/')],
   'matrix/servers': [
     ...peerChanges,
-    ...within('src/commands', 'account/ preflight asset-preflight plan-facts stored-messages run.'),
-    ...within('src/domain', 'account/ replies/ config/removal/'),
+    ...within('src/commands', contents),
+    ...within('src/domain', contents),
+    ...within('src/commands', 'preflight asset-preflight plan-facts stored-messages run.'),
+    ...within('src/domain', 'replies/ config/removal/'),
     ...within('src/wire', '* ops/'),
     ...within('src/service', 'nats/ monitoring/'),
     'src/transport/',
@@ -132,7 +135,7 @@ export const guards = {
   exports: [
     'src/domain/config/consumer/nats-',
     'src/domain/config/stream/nats-',
-    'src/domain/account/backup/',
+    'src/domain/backups/',
     'src/domain/base/shell',
   ],
   parity: ['src/domain/replies/', 'src/domain/base/', 'src/lib/', 'src/text/format'],
@@ -162,7 +165,7 @@ export const guards = {
   properties: [
     'src/lib/',
     ...within('src/engine', 'tenant/ modules/activity/'),
-    ...within('src/domain', 'base/ account/bodies/ config/schema/'),
+    ...within('src/domain', 'base/ messages/bodies/ config/schema/'),
   ],
 };
 

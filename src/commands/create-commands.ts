@@ -1,5 +1,5 @@
 import type { AccountQueryRequest } from '../contract/contract';
-import type { QueryingPage } from '../domain/account/queries/querying-page';
+import type { QueryingPage } from '../domain/account/querying-page';
 import type { ActingTenant, CommandPort, ConfirmedPlan, Outcome, Plan } from '../domain/actions/commands/command';
 import { changesPeers } from '../domain/actions/rules/actions';
 import { removesUnconfirmed } from '../domain/base/removal';

@@ -1,6 +1,6 @@
 import type { Client } from '../domain/cluster/model/client-list';
 import type { StreamingSource } from '../collect/streaming/streaming-source';
-import type { ContentBudget } from '../domain/account/queries/content-budget';
+import type { ContentBudget } from '../domain/account/content-budget';
 import type { AuditLog } from '../domain/actions/audit/log';
 import type { Clock } from '../domain/base/clock';
 import type { AccountId, ConsumerKey, DomainName, ServerName, StreamKey, StreamName } from '../domain/base/ids';

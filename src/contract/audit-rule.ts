@@ -1,6 +1,6 @@
-import type { JobId, JobUpdate } from '../domain/account/queries/client-queries';
-import type { AccountQueryFailure } from '../domain/account/queries/queries';
-import type { QueryingPage } from '../domain/account/queries/querying-page';
+import type { JobId, JobUpdate } from '../domain/account/client-queries';
+import type { AccountQueryFailure } from '../domain/account/queries';
+import type { QueryingPage } from '../domain/account/querying-page';
 import type { AuditedOperation, OperationTally } from '../domain/actions/audit/operation';
 import type { Outcome } from '../domain/actions/commands/command';
 import type { DurationMs } from '../domain/base/time';

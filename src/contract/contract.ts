@@ -1,5 +1,5 @@
 import { schemasContract } from './features/schemas';
-import type { AccountQueryFailure } from '../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../domain/account/queries';
 import type { Need } from '../domain/session/access/grants';
 import { roles, type Rights, type Role } from '../domain/session/access/roles';
 import { isRecord } from '../lib/is-record';

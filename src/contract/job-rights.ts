@@ -1,4 +1,4 @@
-import type { JobRequest } from '../domain/account/queries/client-queries';
+import type { JobRequest } from '../domain/account/client-queries';
 import type { Rights } from '../domain/session/access/roles';
 import type { Scope } from '../domain/session/access/scopes';
 import { allows, ofAccount } from './access';

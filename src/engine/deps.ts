@@ -1,6 +1,6 @@
 import type { Commands } from '../commands/create-commands';
 import type { CommandDeps } from '../commands/deps';
-import type { ContentBudget } from '../domain/account/queries/content-budget';
+import type { ContentBudget } from '../domain/account/content-budget';
 import type { Clock } from '../domain/base/clock';
 import type { StreamingSignIn } from '../domain/streaming/system/system';
 import type { Result } from '../lib/result';

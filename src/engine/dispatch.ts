@@ -1,5 +1,5 @@
 import { askedIn, ruleOf, type OpName } from '../contract/contract';
-import type { QueryingPage } from '../domain/account/queries/querying-page';
+import type { QueryingPage } from '../domain/account/querying-page';
 import { ActionsModule } from './modules/actions/module';
 import { EchoModule } from './modules/echo/module';
 import { notAvailable, type Dispatch, type OpHandler, type OpHandlers } from './serving/op-server';

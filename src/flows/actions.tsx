@@ -3,7 +3,7 @@ import { isNotResponding } from '../domain/cluster/model/presence';
 import { isStuck } from '../domain/cluster/raft/leadership';
 import { useNow } from '../ui/use-now';
 import { MaintenanceLink } from './maintenance/links';
-import { ConsumerLinks } from './client/links';
+import { ConsumerLinks } from './account/links';
 import { CommandButton } from './command-button';
 import { PauseButton } from './consumer-controls';
 import { ServerEvacuation } from './evacuation/evacuation-button';

@@ -1,4 +1,4 @@
-import { backupCommands } from '../domain/account/backup/commands';
+import { backupCommands } from '../domain/backups/commands';
 import type { CrashRisk } from '../domain/actions/commands/refusal';
 import { streamPlace, type StreamKey } from '../domain/base/ids';
 import { Notice } from '../ui/notice';

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../domain/account/queries';
 import type { OpError } from '../domain/session/access/errors';
 import { accountOf } from '../domain/actions/commands/account-of';
 import type { CommandKind, Plan } from '../domain/actions/commands/command';

@@ -7,7 +7,9 @@ const CommandDialog = lazy(async () => ({ default: (await import('./command-dial
 const RepairDialog = lazy(async () => ({ default: (await import('./repair-dialog')).RepairDialog }));
 const VerifyDialog = lazy(async () => ({ default: (await import('./verification/verify-dialog')).VerifyDialog }));
 const ResendDialog = lazy(async () => ({ default: (await import('./failures/resend-dialog')).ResendDialog }));
-const SchemasDialog = lazy(async () => ({ default: (await import('./protobuf/schemas-dialog')).SchemasDialog }));
+const SchemasDialog = lazy(async () => ({
+  default: (await import('./messages/protobuf/schemas-dialog')).SchemasDialog,
+}));
 const KeepDialog = lazy(async () => ({ default: (await import('./failures/keep-dialog')).KeepDialog }));
 
 /**

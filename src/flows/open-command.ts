@@ -1,4 +1,4 @@
-import type { TypeRule } from '../domain/account/protobuf/schemas';
+import type { TypeRule } from '../domain/messages/protobuf/schemas';
 import type { ResendSource } from '../domain/failures/resend';
 import { createContext, useContext } from 'react';
 import type { Command } from '../domain/actions/commands/command';

@@ -17,8 +17,8 @@ import { ActionMenu, type ActionHandler } from './action-menu';
 import { useOpenCommand } from './open-command';
 import { useReplicaTargets } from './replica-targets';
 
-const BackupDialog = lazy(async () => ({ default: (await import('./client/backup-dialog')).BackupDialog }));
-const configDialogs = () => import('./stream-content/config-change-dialog');
+const BackupDialog = lazy(async () => ({ default: (await import('./backups/backup-dialog')).BackupDialog }));
+const configDialogs = () => import('./account/config-change-dialog');
 const SealDialog = lazy(async () => ({ default: (await configDialogs()).SealDialog }));
 const SetBackDialog = lazy(async () => ({ default: (await configDialogs()).SetBackDialog }));
 

@@ -1,4 +1,4 @@
-import type { BodyStart } from '../domain/account/bodies/body-start';
+import type { BodyStart } from '../domain/messages/bodies/body-start';
 import type { ResendTrouble } from '../domain/failures/resend';
 import { maySendAgain, mayKeepFailures } from '../contract/features/failures';
 import type { OpError } from '../domain/session/access/errors';

@@ -8,7 +8,7 @@ import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { createCommands } from '../commands/create-commands';
-import { unpackCommand } from '../domain/account/backup/commands';
+import { unpackCommand } from '../domain/backups/commands';
 import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';
 import { NatsCli } from './asset-config/nats-cli';
 import { clientPage, ended, follow, type ClientPage } from './engine/client-page';

@@ -1,5 +1,5 @@
-import { crc32c } from '../domain/account/backup/crc32c';
-import { tarHeader, tarPadding } from '../domain/account/backup/tar';
+import { crc32c } from '../domain/backups/crc32c';
+import { tarHeader, tarPadding } from '../domain/backups/tar';
 import recorded from './recorded-backups.json' with { type: 'json' };
 
 /** A backup made by a real server: ten of twelve messages, and one consumer. */

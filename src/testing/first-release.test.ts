@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { openBackup, readBackup } from '../commands/account/backup-file';
-import { ArchiveCheck } from '../domain/account/backup/archive-check';
+import { openBackup, readBackup } from '../commands/backups/backup-file';
+import { ArchiveCheck } from '../domain/backups/archive-check';
 import { auditLines } from '../domain/actions/audit/entry';
 import { auditRecord } from '../domain/actions/audit/record';
 import { localMs } from '../domain/base/time';

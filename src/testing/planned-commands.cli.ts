@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
-import { backupCommands } from '../domain/account/backup/commands';
+import { backupCommands } from '../domain/backups/commands';
 import type { Command } from '../domain/actions/commands/command';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import { startConfigTestbed, type ConfigTestbed } from './asset-config/cluster';

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, expectTypeOf, it } from 'vitest';
-import type { JobEnd } from '../domain/account/queries/client-queries';
+import type { JobEnd } from '../domain/account/client-queries';
 import type { Actor, AuditEnd, AuditEntry } from '../domain/actions/audit/entry';
 import type { SequenceStepState } from '../domain/actions/steps/run-steps';
 import type { ChecklistStepState as CheckState, RestartState } from '../domain/actions/maintenance/checklist';

@@ -1,6 +1,6 @@
 import type { Msg, NatsConnection } from 'nats.ws';
-import { backupJsonFile, dataFile, type ChosenFile, type RestoreReport } from '../domain/account/backup/backup';
-import type { JobEnd } from '../domain/account/queries/client-queries';
+import { backupJsonFile, dataFile, type ChosenFile, type RestoreReport } from '../domain/backups/backup';
+import type { JobEnd } from '../domain/account/client-queries';
 import type { Command, Plan } from '../domain/actions/commands/command';
 import { accountId, domainName } from '../domain/base/ids';
 import type { CommandFactory } from '../engine/deps';

@@ -7,7 +7,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import schema from '../../deploy/helm/conclave/values.schema.json';
 import { scripts } from '../../package.json';
-import { messageLine, summaryLine } from '../domain/account/queries/message-lines';
+import { messageLine, summaryLine } from '../domain/messages/reading/message-lines';
 import { accountCodes } from '../domain/cluster/diagnosis/accounts/codes';
 import { conclaveCodes } from '../domain/cluster/diagnosis/conclave/codes';
 import { expectedCodes } from '../domain/cluster/diagnosis/expected/codes';

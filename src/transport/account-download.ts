@@ -1,7 +1,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { JsMsg } from 'nats.ws';
-import { urlSafeBase64 } from '../domain/account/queries/object-entry';
+import { urlSafeBase64 } from '../domain/buckets/object-entry';
 import { isRecord } from '../lib/is-record';
 import type { Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type StoreFault } from './account-stores';

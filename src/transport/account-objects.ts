@@ -1,6 +1,6 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import type { JetStreamClient } from 'nats.ws';
-import { urlSafeBase64 } from '../domain/account/queries/object-entry';
+import { urlSafeBase64 } from '../domain/buckets/object-entry';
 import type { FileSource } from '../domain/base/files';
 import type { DurationMs } from '../domain/base/time';
 import type { Result } from '../lib/result';

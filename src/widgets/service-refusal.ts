@@ -1,4 +1,4 @@
-import type { OverBudget } from '../domain/account/queries/content-budget';
+import type { OverBudget } from '../domain/account/content-budget';
 import type { OpError } from '../domain/session/access/errors';
 import { formatBytes } from '../text/format';
 import type { Translate } from '../ui/translate';

@@ -5,7 +5,7 @@ import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import type { Result } from '../../lib/result';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import type { AccountId, DomainName, StreamAddress } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';

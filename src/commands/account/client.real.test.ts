@@ -7,14 +7,9 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { JobRequest } from '../../domain/account/queries/client-queries';
-import {
-  fetchLimits,
-  type AckResponse,
-  type DeliveredMessage,
-  type FetchResult,
-} from '../../domain/account/queries/consume';
-import type { Publication } from '../../domain/account/queries/publish';
+import type { JobRequest } from '../../domain/account/client-queries';
+import { fetchLimits, type AckResponse, type DeliveredMessage, type FetchResult } from '../../domain/account/consume';
+import type { Publication } from '../../domain/publishing/publish';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
 import { operate } from '../../testing/engine/operate';

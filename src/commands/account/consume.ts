@@ -9,7 +9,7 @@ import {
   type FetchArgs,
   type FetchEnd,
   type FetchResult,
-} from '../../domain/account/queries/consume';
+} from '../../domain/account/consume';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import { serverMs, type DurationMs } from '../../domain/base/time';
 import { err, ok } from '../../lib/result';
@@ -19,7 +19,7 @@ import type { Transport } from '../../transport/transport';
 import type { PipelineDeps } from '../deps';
 import { failureOf, type Queried } from './api-request';
 import { clientFailure, ownConnection } from './own-connection';
-import { batchBytes } from './scan-forward';
+import { batchBytes } from '../messages/scan-forward';
 
 /** The consumer leader confirms within about 10 ms (ms). */
 const settleDeadline: DurationMs = 5000;

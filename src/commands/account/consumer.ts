@@ -1,4 +1,4 @@
-import type { ConsumerInfoResult } from '../../domain/account/queries/consumer';
+import type { ConsumerInfoResult } from '../../domain/account/consumer';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { consumerInfoReply } from '../../wire/ops/consumer-info';

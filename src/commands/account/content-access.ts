@@ -1,5 +1,5 @@
-import type { ContentLease } from '../../domain/account/queries/content-budget';
-import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { ContentLease } from '../../domain/account/content-budget';
+import type { QueryingPage } from '../../domain/account/querying-page';
 import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { conclaveClientName } from '../../domain/cluster/model/client-list';
@@ -7,7 +7,7 @@ import { err, ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import type { PipelineDeps } from '../deps';
 import type { Queried } from './api-request';
-import { batchBytes } from './scan-forward';
+import { batchBytes } from '../messages/scan-forward';
 
 /** A body is held about this often on its way: as received, decoded, encoded and compressed. */
 const copies = 4;

@@ -1,5 +1,5 @@
-import type { DownloadSource, QueryingPage } from '../../domain/account/queries/querying-page';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { DownloadSource, QueryingPage } from '../../domain/account/querying-page';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { FileSink } from '../../domain/base/files';
 import { ok } from '../../lib/result';
 

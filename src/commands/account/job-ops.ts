@@ -1,20 +1,20 @@
-import type { JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/queries/client-queries';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
-import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/client-queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { QueryingPage } from '../../domain/account/querying-page';
 import { streamPlace } from '../../domain/base/ids';
 import type { RunDriver } from '../../domain/runs/run';
 import { err, ok, type Result } from '../../lib/result';
 import type { PipelineDeps } from '../deps';
 import type { Queried } from './api-request';
-import { backupJob } from './backup';
+import { backupJob } from '../backups/backup';
 import { leaseFor, memoryFor, overContentLink } from './content-access';
-import { downloadJob } from './download';
+import { downloadJob } from '../buckets/download';
 import { Jobs, type JobStarter } from './jobs';
-import { keysJob } from './keys-job';
-import { publishMany, seriesWindow } from './publish';
-import { restoreJob } from './restore';
-import { batchBytes } from './scan-forward';
-import { uploadJob } from './upload';
+import { keysJob } from '../buckets/keys-job';
+import { publishMany, seriesWindow } from '../publishing/publish';
+import { restoreJob } from '../backups/restore';
+import { batchBytes } from '../messages/scan-forward';
+import { uploadJob } from '../buckets/upload';
 
 /** The jobs of each page. No page can read or stop those of another. */
 const pages = new WeakMap<QueryingPage, Jobs>();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { JobReport } from '../../domain/account/queries/client-queries';
+import type { JobReport } from '../../domain/account/client-queries';
 import type { ConnectionState } from '../../domain/replies/observation';
 import { FakeLinkClock, settle } from '../../testing/fakes/fake-link';
 import type { Transport } from '../../transport/transport';

@@ -1,6 +1,6 @@
-import type { JobEnd, JobId, JobReport, JobUpdate } from '../../domain/account/queries/client-queries';
-import type { ContentLease } from '../../domain/account/queries/content-budget';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { JobEnd, JobId, JobReport, JobUpdate } from '../../domain/account/client-queries';
+import type { ContentLease } from '../../domain/account/content-budget';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { approximate } from '../../domain/base/count';
 import type { DurationMs } from '../../domain/base/time';
 import type { RunDriver, RunStatus } from '../../domain/runs/run';

@@ -4,7 +4,7 @@ import { demoAccounts } from '../../../scripts/cluster/accounts.mjs';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
-import type { MessagePage } from '../../domain/account/queries/messages';
+import type { MessagePage } from '../../domain/messages/reading/messages';
 import { operate } from '../../testing/engine/operate';
 import { keyOf } from '../../testing/engine/reading';
 import { createCommands } from '../create-commands';

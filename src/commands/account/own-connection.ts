@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
 import { err, ok, type Result } from '../../lib/result';

@@ -3,7 +3,7 @@ import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { AccountStreams } from '../../domain/account/queries/account';
+import type { AccountStreams } from '../../domain/account/account';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { operate } from '../../testing/engine/operate';
 import { createCommands } from '../create-commands';

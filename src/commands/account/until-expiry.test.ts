@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { FakeLink } from '../../testing/fakes/fake-link';
 import type { LinkProblemCode } from '../../transport/transport';
 import { untilExpiry } from './until-expiry';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Operation } from '../../contract/contract';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import type { AuditPolicy } from '../../domain/session/installation/audit-target';
 import { err, ok, type Result } from '../../lib/result';

@@ -1,7 +1,7 @@
 import { outcomeOfFailure, unconfirmed } from '../../contract/audit-rule';
 import { ruleOf, type Operation } from '../../contract/contract';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
-import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { QueryingPage } from '../../domain/account/querying-page';
 import type { AuditRefusal } from '../../domain/actions/audit/entry';
 import type { OpError } from '../../domain/session/access/errors';
 import { err, type Result } from '../../lib/result';

@@ -1,5 +1,5 @@
 import type { OperationEnding } from '../../contract/audit-rule';
-import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { QueryingPage } from '../../domain/account/querying-page';
 import type { AuditedOperation, OperationTally } from '../../domain/actions/audit/operation';
 import { compare } from '../../domain/base/count';
 import type { DurationMs } from '../../domain/base/time';

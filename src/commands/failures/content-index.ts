@@ -1,6 +1,6 @@
-import { textFinder } from '../../domain/account/bodies/find-text';
-import type { ContentLease, OverBudget } from '../../domain/account/queries/content-budget';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import { textFinder } from '../../domain/messages/bodies/find-text';
+import type { ContentLease, OverBudget } from '../../domain/account/content-budget';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { deepEqual } from '../../domain/base/equality';
 import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
@@ -10,8 +10,8 @@ import type { TrackedMessage } from '../../domain/failures/tracked-message';
 import { groupedOnce } from '../../lib/grouped-once';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import { leaseFor, memoryFor, readBatch, type ContentAsker } from '../account/content-access';
-import { searchMessage } from '../account/message-search';
-import { batchBytes } from '../account/scan-forward';
+import { searchMessage } from '../messages/message-search';
+import { batchBytes } from '../messages/scan-forward';
 import type { PipelineDeps } from '../deps';
 import { readEach, readTracked, sizeOf, targetSubject } from './read-messages';
 

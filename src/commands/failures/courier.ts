@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { add } from '../../domain/base/count';
 import { consumerKey, consumerName, streamPlace, type StreamAddress } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';

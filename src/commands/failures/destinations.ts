@@ -1,5 +1,5 @@
 import { pages } from '../account/account';
-import { matchesStreamSubjects } from '../../domain/account/queries/publish-subject';
+import { matchesStreamSubjects } from '../../domain/publishing/publish-subject';
 import { consumerKey, streamPlace, type StreamKey } from '../../domain/base/ids';
 import { isPublishSubject } from '../../domain/base/subjects';
 import type { DurationMs, LocalMs } from '../../domain/base/time';

@@ -1,4 +1,4 @@
-import { sequencesBefore } from '../../domain/account/queries/message-search';
+import { sequencesBefore } from '../../domain/messages/reading/message-search';
 import { add, compare, type Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { isOpen } from '../../domain/cluster/model/failure-state';
@@ -11,7 +11,7 @@ import { ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { Queried } from '../account/api-request';
 import { readBatch, type ContentAsker } from '../account/content-access';
-import { batchBytes, leaderReadMessages, scanLeader } from '../account/scan-forward';
+import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
 import type { PipelineDeps } from '../deps';
 import { readingTime, type ContentIndex, type Probe } from './content-index';
 import { readAt, readEach, sizeOf, targetSubject } from './read-messages';

@@ -1,9 +1,9 @@
-import { startOf } from '../../domain/account/bodies/body-start';
+import { startOf } from '../../domain/messages/bodies/body-start';
 import { streamRequest } from '../../domain/config/stream/wire';
-import { previewOf } from '../../domain/account/bodies/preview';
-import { type SequenceRange, fieldsOf } from '../../domain/account/queries/messages';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
-import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import { previewOf } from '../../domain/messages/bodies/preview';
+import { type SequenceRange, fieldsOf } from '../../domain/messages/reading/messages';
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { QueryingPage } from '../../domain/account/querying-page';
 import type { CommandPort, Outcome } from '../../domain/actions/commands/command';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';

@@ -8,7 +8,7 @@ import { groupedOnce } from '../../lib/grouped-once';
 import { err, ok } from '../../lib/result';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
 import { requestStreamInfo, type Queried } from '../account/api-request';
-import { batchBytes, leaderReadMessages, scanLeader } from '../account/scan-forward';
+import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
 import type { PipelineDeps } from '../deps';
 import { note, type RunContext } from './run-context';
 

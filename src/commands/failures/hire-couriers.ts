@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { subtract } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { localMs, type DurationMs } from '../../domain/base/time';

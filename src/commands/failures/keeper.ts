@@ -1,6 +1,6 @@
 import { isSettled } from '../../domain/cluster/model/failure-state';
-import type { Publication } from '../../domain/account/queries/publish';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { Publication } from '../../domain/publishing/publish';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { consumerPlace, streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { keepPrefixOf, keepStreamOf, keptHeaders } from '../../domain/failures/keep-stream';
@@ -12,8 +12,8 @@ import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { Queried } from '../account/api-request';
 import { readBatch, unasked } from '../account/content-access';
 import { ownConnection } from '../account/own-connection';
-import { send } from '../account/publish';
-import { batchBytes } from '../account/scan-forward';
+import { send } from '../publishing/publish';
+import { batchBytes } from '../messages/scan-forward';
 import type { FailureHost, PipelineDeps } from '../deps';
 import { readEach, readTracked, sizeOf } from './read-messages';
 

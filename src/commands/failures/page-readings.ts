@@ -1,5 +1,5 @@
 import { Serial } from '../../lib/serial';
-import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { QueryingPage } from '../../domain/account/querying-page';
 import type { Cancel } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 import type { FailureLedger } from '../../domain/failures/ledger';

@@ -6,7 +6,7 @@ import { isSent, type SentAttempt, type SkipReason, type TrackedMessage } from '
 import { err } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import { ownConnection } from '../account/own-connection';
-import { send } from '../account/publish';
+import { send } from '../publishing/publish';
 import { note, noteUnsent, type RunContext } from './run-context';
 
 /** One copy to publish. */

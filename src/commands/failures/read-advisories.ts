@@ -1,4 +1,4 @@
-import type { SequenceRange } from '../../domain/account/queries/messages';
+import type { SequenceRange } from '../../domain/messages/reading/messages';
 import { add, type Count } from '../../domain/base/count';
 import { consumerKey, streamKey, streamPlace } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
@@ -10,7 +10,7 @@ import { ok } from '../../lib/result';
 import { accountEvents } from '../../wire/client-event';
 import type { Queried } from '../account/api-request';
 import { readBatch, unasked } from '../account/content-access';
-import { batchBytes, leaderReadMessages, scanLeader } from '../account/scan-forward';
+import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
 import type { PipelineDeps } from '../deps';
 
 const events = accountEvents(() => null);

@@ -9,8 +9,8 @@ import type { TrackedMessage } from '../../domain/failures/tracked-message';
 import { ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import { isRefusal, type Queried } from '../account/api-request';
-import { getMessage } from '../account/message';
-import { batchBytes } from '../account/scan-forward';
+import { getMessage } from '../messages/message';
+import { batchBytes } from '../messages/scan-forward';
 import type { PipelineDeps } from '../deps';
 
 /** Requests that are on their way at one time. Fewer, if the messages are large. */

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { streamPlace } from '../../domain/base/ids';
 import type { ResendTrouble } from '../../domain/failures/resend';
 import { isDueForRemoval, isSent, type TrackedMessage } from '../../domain/failures/tracked-message';

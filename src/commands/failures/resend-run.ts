@@ -10,7 +10,7 @@ import { ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import { isRefusal } from '../account/api-request';
 import { readBatch, type ContentAsker } from '../account/content-access';
-import { batchBytes } from '../account/scan-forward';
+import { batchBytes } from '../messages/scan-forward';
 import type { OpenEntry } from '../audit/operation-entry';
 import { Destinations } from './destinations';
 import { dismissCouriers } from './hire-couriers';

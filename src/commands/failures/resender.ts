@@ -1,4 +1,4 @@
-import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { QueryingPage } from '../../domain/account/querying-page';
 import type { AuditedOperation } from '../../domain/actions/audit/operation';
 import { compare } from '../../domain/base/count';
 import { accountInKey, type StreamKey } from '../../domain/base/ids';

@@ -1,4 +1,4 @@
-import { ackBody, parseAckSubject } from '../../domain/account/queries/consume';
+import { ackBody, parseAckSubject } from '../../domain/account/consume';
 import { consumerKey, consumerName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { movedConsumer } from '../../domain/streaming/move/configs';

@@ -1,4 +1,4 @@
-import { parseAckSubject } from '../../domain/account/queries/consume';
+import { parseAckSubject } from '../../domain/account/consume';
 import { MessageDigest } from '../../domain/streaming/move/digest';
 import { timestampIn } from '../../domain/streaming/move/names';
 import { lowestLimit } from '../../domain/streaming/move/target';

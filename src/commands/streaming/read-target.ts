@@ -1,5 +1,5 @@
 import { requestOwnUser } from '../../collect/access/own-user';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { streamKey, streamName } from '../../domain/base/ids';
 import { placementContext } from '../../domain/cluster/placement/constraints';
 import { serverLimits } from '../../domain/config/stream/context';

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { Command } from '../../domain/actions/commands/command';
 import { isTransientRefusal } from '../../domain/actions/commands/refusal';
 import { streamKey, streamName, type StreamKey } from '../../domain/base/ids';

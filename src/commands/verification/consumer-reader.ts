@@ -1,4 +1,4 @@
-import { parseAckSubject } from '../../domain/account/queries/consume';
+import { parseAckSubject } from '../../domain/account/consume';
 import type { DurationMs } from '../../domain/base/time';
 import { err, ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';

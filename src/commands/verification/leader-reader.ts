@@ -3,7 +3,7 @@ import type { ServerName } from '../../domain/base/ids';
 import { err, ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import type { StoredMessage } from '../../wire/ops/stored-message';
-import { batchBytes, scanLeader } from '../account/scan-forward';
+import { batchBytes, scanLeader } from '../messages/scan-forward';
 import { digestOf } from './digest';
 import {
   askLeader,

@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { ServerName, StreamAddress } from '../../domain/base/ids';
 import type { ServerMs } from '../../domain/base/time';
 import type { Hindrance } from '../../domain/runs/verification';

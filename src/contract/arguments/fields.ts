@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import type { ChosenFile } from '../../domain/account/backup/backup';
+import type { ChosenFile } from '../../domain/backups/backup';
 import type { FileSource } from '../../domain/base/files';
 import {
   accountId,

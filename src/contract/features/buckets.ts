@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { KeyEntry, ObjectList } from '../../domain/account/queries/buckets';
-import type { KeyWriteArgs } from '../../domain/account/queries/client-queries';
-import { nameOfEntry } from '../../domain/account/queries/object-entry';
-import type { OrphanedChunks } from '../../domain/account/queries/orphaned-chunks';
+import type { KeyEntry, ObjectList } from '../../domain/buckets/buckets';
+import type { KeyWriteArgs } from '../../domain/account/client-queries';
+import { nameOfEntry } from '../../domain/buckets/object-entry';
+import type { OrphanedChunks } from '../../domain/buckets/orphaned-chunks';
 import type { Count } from '../../domain/base/count';
 import { ofAccount } from '../access';
 import { byKind, count, shape, stream, text } from '../arguments/fields';

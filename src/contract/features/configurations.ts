@@ -1,7 +1,7 @@
 import * as v from 'valibot';
-import type { AccountStreams, StreamConsumers } from '../../domain/account/queries/account';
-import type { ConsumerInfoResult } from '../../domain/account/queries/consumer';
-import type { StreamConfigResult } from '../../domain/account/queries/queries';
+import type { AccountStreams, StreamConsumers } from '../../domain/account/account';
+import type { ConsumerInfoResult } from '../../domain/account/consumer';
+import type { StreamConfigResult } from '../../domain/account/queries';
 import type { Limits } from '../../domain/config/stream/context';
 import { ofAccount } from '../access';
 import { account, consumer, domain, stream } from '../arguments/fields';

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { maxMatches, maxSearchTextLength } from '../../domain/account/queries/message-search';
+import { maxMatches, maxSearchTextLength } from '../../domain/messages/reading/message-search';
 import { failureStates } from '../../domain/cluster/model/failure-state';
 import type { KeepLimits, KeepOutcome } from '../../domain/failures/keep-stream';
 import {

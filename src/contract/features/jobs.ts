@@ -1,8 +1,8 @@
 import * as v from 'valibot';
-import type { BackupArgs, RestoreArgs } from '../../domain/account/backup/backup';
-import type { JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/queries/client-queries';
-import { nameOfEntry } from '../../domain/account/queries/object-entry';
-import { maxPublishCount, type PublishManyArgs } from '../../domain/account/queries/publish';
+import type { BackupArgs, RestoreArgs } from '../../domain/backups/backup';
+import type { JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/client-queries';
+import { nameOfEntry } from '../../domain/buckets/object-entry';
+import { maxPublishCount, type PublishManyArgs } from '../../domain/publishing/publish';
 import type { AuditedOperation, OperationTally } from '../../domain/actions/audit/operation';
 import { confirmedPlan } from '../arguments/command-reader';
 import { byKind, file, files, finite, shape, stream, text, upTo, whole } from '../arguments/fields';

@@ -6,15 +6,15 @@ import {
   type LinesStepArgs,
   type SearchStep,
   type SearchStepArgs,
-} from '../../domain/account/queries/message-search';
+} from '../../domain/messages/reading/message-search';
 import type {
   DeletedMap,
   MessageAt,
   MessagePage,
   PageRequest,
   StreamMessage,
-} from '../../domain/account/queries/messages';
-import type { SubjectsRequest, SubjectsResult } from '../../domain/account/queries/subjects';
+} from '../../domain/messages/reading/messages';
+import type { SubjectsRequest, SubjectsResult } from '../../domain/messages/reading/subjects';
 import { compare, subtract, type Count } from '../../domain/base/count';
 import { ofAccount } from '../access';
 import { byKind, count, finite, list, serverTime, shape, stream, text, upTo, whole } from '../arguments/fields';

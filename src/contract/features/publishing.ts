@@ -8,9 +8,9 @@ import {
   type FetchArgs,
   type FetchEnd,
   type FetchResult,
-} from '../../domain/account/queries/consume';
-import type { Publication, PublishAck, PublishArgs } from '../../domain/account/queries/publish';
-import { isRollup, type RollupArgs, type RollupPlan } from '../../domain/account/queries/rollup';
+} from '../../domain/account/consume';
+import type { Publication, PublishAck, PublishArgs } from '../../domain/publishing/publish';
+import { isRollup, type RollupArgs, type RollupPlan } from '../../domain/publishing/rollup';
 import type { OperationTally } from '../../domain/actions/audit/operation';
 import { compare, type Count } from '../../domain/base/count';
 import { ofAccount } from '../access';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
-import type { BackupFacts, BackupFault, BackupFolder } from '../../domain/account/backup/backup';
-import type { RestoreLeftovers } from '../../domain/account/backup/restore-leftovers';
+import type { BackupFacts, BackupFault, BackupFolder } from '../../domain/backups/backup';
+import type { RestoreLeftovers } from '../../domain/backups/restore-leftovers';
 import type { Command } from '../../domain/actions/commands/command';
 import { ofAccount } from '../access';
 import { command } from '../arguments/command-reader';

@@ -1,5 +1,5 @@
-import { nameOfEntry } from '../../domain/account/queries/object-entry';
-import type { DownloadSource } from '../../domain/account/queries/querying-page';
+import { nameOfEntry } from '../../domain/buckets/object-entry';
+import type { DownloadSource } from '../../domain/account/querying-page';
 import type { OperationKind } from '../../domain/actions/audit/operation';
 import { ofAccount, ofCluster, type AccessRule } from '../access';
 import type { AuditRule } from '../audit-rule';

@@ -6,7 +6,7 @@ import {
   type TypeRule,
   maxTypeRules,
   type SchemasSaved,
-} from '../../domain/account/protobuf/schemas';
+} from '../../domain/messages/protobuf/schemas';
 import * as v from 'valibot';
 import { account, list, shape, upTo } from '../arguments/fields';
 import { failed } from '../audit-rule';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { HeaderLines } from '../account/queries/publish';
+import type { HeaderLines } from '../publishing/publish';
 import { carriedHeaders, headerValue } from './copy-headers';
 
 function messageWith(text: string) {

@@ -1,6 +1,6 @@
-import type { StreamMessage } from '../account/queries/messages';
-import type { HeaderLines } from '../account/queries/publish';
-import { ownHeaders } from '../account/queries/republish';
+import type { StreamMessage } from '../messages/reading/messages';
+import type { HeaderLines } from '../publishing/publish';
+import { ownHeaders } from '../publishing/republish';
 import { streamPlace } from '../base/ids';
 import type { LocalMs } from '../base/time';
 import type { TrackedMessage } from './tracked-message';

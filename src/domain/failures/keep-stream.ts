@@ -1,6 +1,6 @@
 import { fingerprint } from '../../lib/fingerprint';
-import type { StreamMessage } from '../account/queries/messages';
-import type { HeaderLines } from '../account/queries/publish';
+import type { StreamMessage } from '../messages/reading/messages';
+import type { HeaderLines } from '../publishing/publish';
 import type { Outcome } from '../actions/commands/command';
 import type { Count } from '../base/count';
 import { consumerPlace, streamKey, streamName, streamPlace, type StreamKey } from '../base/ids';

@@ -1,6 +1,6 @@
-import type { BodyStart } from '../account/bodies/body-start';
-import type { Preview } from '../account/bodies/preview';
-import type { AccountQueryFailure } from '../account/queries/queries';
+import type { BodyStart } from '../messages/bodies/body-start';
+import type { Preview } from '../messages/bodies/preview';
+import type { AccountQueryFailure } from '../account/queries';
 import type { AccountId, ConsumerKey, StreamKey } from '../base/ids';
 import type { LocalMs } from '../base/time';
 import { failureStates, isOpen, type FailureState } from '../cluster/model/failure-state';

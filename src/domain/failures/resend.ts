@@ -1,5 +1,5 @@
-import type { RangeArgs } from '../account/queries/message-search';
-import type { AccountQueryFailure } from '../account/queries/queries';
+import type { RangeArgs } from '../messages/reading/message-search';
+import type { AccountQueryFailure } from '../account/queries';
 import type { Count } from '../base/count';
 import type { AccountId, ConsumerKey, StreamKey } from '../base/ids';
 import type { FailureSelection } from './listing';

@@ -1,4 +1,4 @@
-import { subjectRefusal } from '../account/queries/publish-subject';
+import { subjectRefusal } from '../publishing/publish-subject';
 import { bucketOf } from '../base/bucket-names';
 import type { Count } from '../base/count';
 import type { ConsumerKey, StreamKey } from '../base/ids';

@@ -1,4 +1,4 @@
-import type { JobRequest } from '../account/queries/client-queries';
+import type { JobRequest } from '../account/client-queries';
 import type { BulkAction } from '../actions/bulk/bulk';
 import type { Command, Outcome } from '../actions/commands/command';
 import type { SequenceStepState } from '../actions/steps/run-steps';

@@ -1,5 +1,5 @@
 import type { OpName, Ops } from '../../contract/contract';
-import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { QueryingPage } from '../../domain/account/querying-page';
 import type { OpError } from '../../domain/session/access/errors';
 import { plainJson } from '../../lib/plain-json';
 import { err, type Result } from '../../lib/result';

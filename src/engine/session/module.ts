@@ -1,7 +1,7 @@
 import type { Collector } from '../../collect/collector';
 import type { IntakeRecording } from '../../collect/intake/recording';
 import type { TopicName, Topics } from '../../contract/contract';
-import type { QueryingPage } from '../../domain/account/queries/querying-page';
+import type { QueryingPage } from '../../domain/account/querying-page';
 import type { Clock } from '../../domain/base/clock';
 import type { AccountId } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';

@@ -1,9 +1,9 @@
 import { ok } from '../../lib/result';
-import { MessageContent } from '../stream-content/message-reader';
+import { MessageContent } from '../messages/message-reader';
 import { Notice } from '../../ui/notice';
 import { Status } from '../../widgets/status';
 import { KeyValues } from '../../ui/key-values';
-import { RepublishLink } from '../client/republish-link';
+import { RepublishLink } from '../publishing/republish-link';
 import { formatCount } from '../../text/format';
 import { Dialog } from '../../ui/dialog';
 import { describeReason, describeHandling, failureStatus } from '../../widgets/failure-text';

@@ -1,4 +1,4 @@
-import { describeQueryFailure } from '../client/failure-text';
+import { describeQueryFailure } from '../account/failure-text';
 import { GuardedButton } from '../guard/guarded-button';
 import { Button } from '../../ui/button';
 import { renewFailures } from '../../state/cluster/use-failures';

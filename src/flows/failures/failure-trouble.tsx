@@ -1,4 +1,4 @@
-import { describeQueryFailure } from '../client/failure-text';
+import { describeQueryFailure } from '../account/failure-text';
 import type { Translate } from '../../text/translator';
 import { Notice } from '../../ui/notice';
 import { MissingAccess } from '../access/missing-access';

@@ -1,8 +1,8 @@
 import { describeOutcome } from '../../widgets/command-text';
 import { joinSentences } from '../../text/locale';
-import { describeQueryFailure } from '../client/failure-text';
+import { describeQueryFailure } from '../account/failure-text';
 import type { Translate } from '../../text/translator';
-import { ConnectionNotice } from '../client/connection-notice';
+import { ConnectionNotice } from '../account/connection-notice';
 import { formatBytes } from '../../text/format';
 import { Select } from '../../ui/field';
 import { paths } from '../../text/paths';

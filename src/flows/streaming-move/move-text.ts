@@ -12,7 +12,7 @@ import { literal } from '../../text/literal';
 import { joinFacts, joinSentences } from '../../text/locale';
 import type { Translate } from '../../ui/translate';
 import { describeOutcome } from '../../widgets/command-text';
-import { describeQueryFailure } from '../client/failure-text';
+import { describeQueryFailure } from '../account/failure-text';
 import { nameList } from '../../text/name-list';
 
 const maxClientsShown = 50;

@@ -12,7 +12,7 @@ import { Notice } from '../../ui/notice';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { useThrottled } from '../../ui/use-throttled';
-import { ConnectionNotice } from '../client/connection-notice';
+import { ConnectionNotice } from '../account/connection-notice';
 import { CopyStep } from './copy-step';
 import { MoveSteps, type MoveStep } from './move-steps';
 import { PlanStep } from './plan-step';

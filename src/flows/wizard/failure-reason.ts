@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import { literal, shorten } from '../../text/literal';
 import type { Translate } from '../../ui/translate';

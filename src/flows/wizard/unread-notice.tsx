@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { AccountId } from '../../domain/base/ids';
 import type { OpError } from '../../domain/session/access/errors';
 import { Notice } from '../../ui/notice';

@@ -1,5 +1,5 @@
-import type { ConsumerInfoResult } from '../../domain/account/queries/consumer';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { ConsumerInfoResult } from '../../domain/account/consumer';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { consumerPlace, streamPlace } from '../../domain/base/ids';
 import type { ConsumerModel } from '../../domain/cluster/model/cluster-model';
 import type { ConsumerConfig } from '../../domain/config/consumer/fields';

@@ -1,6 +1,6 @@
 import { askedIn } from '../../contract/contract';
 import { limitsOf } from '../../contract/limits';
-import type { DownloadSource } from '../../domain/account/queries/querying-page';
+import type { DownloadSource } from '../../domain/account/querying-page';
 import type { Person } from '../../domain/session/access/roles';
 import { Codec } from '../../engine/codec';
 import { sessionDispatch } from '../../engine/dispatch';

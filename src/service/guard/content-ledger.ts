@@ -1,10 +1,5 @@
 import { contentLimits } from '../../contract/limits';
-import type {
-  BudgetHolder,
-  ContentBudget,
-  ContentLease,
-  OverBudget,
-} from '../../domain/account/queries/content-budget';
+import type { BudgetHolder, ContentBudget, ContentLease, OverBudget } from '../../domain/account/content-budget';
 import type { Terminal } from '../terminal';
 import { Turns } from './turns';
 

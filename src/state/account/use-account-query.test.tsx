@@ -2,7 +2,7 @@
 import { act, cleanup, render, screen } from '@testing-library/react';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { createStore } from 'zustand/vanilla';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { StreamKey } from '../../domain/base/ids';
 import { err, ok, type Result } from '../../lib/result';
 import type { EngineClient } from '../engine/engine-client';

@@ -2,7 +2,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { AccountQueries, AccountQueryName } from '../../contract/contract';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import { err, ok, type Result } from '../../lib/result';
 import type { CallOptions } from '../engine/engine-client';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { JobUpdate } from '../../domain/account/queries/client-queries';
+import type { JobUpdate } from '../../domain/account/client-queries';
 import { err, ok } from '../../lib/result';
 import type { RunAccountQuery } from '../account/use-account-query';
 import { followJob, type JobView } from './follow-job';

@@ -1,5 +1,5 @@
-import type { JobEnd, JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/queries/client-queries';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { JobEnd, JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/client-queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import type { RunAccountQuery } from '../account/use-account-query';
 

@@ -1,6 +1,6 @@
 import { createStore, useStore } from 'zustand';
 import { useMemo } from 'react';
-import type { JobReport, JobRequest } from '../../domain/account/queries/client-queries';
+import type { JobReport, JobRequest } from '../../domain/account/client-queries';
 import type { Outcome } from '../../domain/actions/commands/command';
 import { nameInConfig } from '../../domain/actions/commands/config-name';
 import { streamPlace } from '../../domain/base/ids';

@@ -1,5 +1,5 @@
 import type { DurationMs } from '../../domain/base/time';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { TrackedRef, TrackedMessage } from '../../domain/failures/tracked-message';
 import { asPoll, queries } from '../engine/queries';
 import type { Result } from '../../lib/result';

@@ -1,7 +1,7 @@
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import type { AccountQueries, AccountQueryName } from '../../contract/contract';
-import type { JobId, JobUpdate } from '../../domain/account/queries/client-queries';
-import type { AccountQueryFailure } from '../../domain/account/queries/queries';
+import type { JobId, JobUpdate } from '../../domain/account/client-queries';
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import { accountId } from '../../domain/base/ids';
 import type { Result } from '../../lib/result';
 import type { TestPage } from './test-page';

@@ -6,7 +6,7 @@ import { connectAs } from '../../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
 import type { AccountQueries, AccountQueryName } from '../../contract/contract';
-import type { PageRequest } from '../../domain/account/queries/messages';
+import type { PageRequest } from '../../domain/messages/reading/messages';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { retryingPublishOptions } from '../new-stream';
 import { operate } from './operate';

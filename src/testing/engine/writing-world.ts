@@ -5,7 +5,7 @@ import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs
 import { connectAs } from '../../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
-import type { Publication } from '../../domain/account/queries/publish';
+import type { Publication } from '../../domain/publishing/publish';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import type { CommandFactory } from '../../engine/deps';
 import { clientPage } from './client-page';

@@ -1,6 +1,6 @@
 /** A restore is the one action that a job sends, with the data of a backup. */
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { restoreCommand, restoreDraftOf } from '../../domain/account/backup/restore-draft';
+import { restoreCommand, restoreDraftOf } from '../../domain/backups/restore-draft';
 import type { Outcome, Plan } from '../../domain/actions/commands/command';
 import { clientPage, ended, follow, type ClientPage } from '../engine/client-page';
 import type { TestPage } from '../engine/test-page';

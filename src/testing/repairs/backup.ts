@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { restoreCommand, restoreDraftOf } from '../../domain/account/backup/restore-draft';
+import { restoreCommand, restoreDraftOf } from '../../domain/backups/restore-draft';
 import { streamPlace } from '../../domain/base/ids';
 import { clientPage, ended, follow } from '../engine/client-page';
 import type { Operator } from './operator';

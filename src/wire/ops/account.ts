@@ -1,4 +1,4 @@
-import type { StreamConsumers } from '../../domain/account/queries/account';
+import type { StreamConsumers } from '../../domain/account/account';
 import { approximate, type Limit } from '../../domain/base/count';
 import { consumerName, streamName } from '../../domain/base/ids';
 import { isReader } from '../../domain/cluster/verification/readers';

@@ -1,4 +1,4 @@
-import type { BackupFacts } from '../../domain/account/backup/backup';
+import type { BackupFacts } from '../../domain/backups/backup';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { readStreamConfig } from '../../domain/config/stream/wire';
 import { counter, field, fields, optional, size, text, timeOrNull, type ReplyFields } from '../decode';

@@ -1,4 +1,4 @@
-import type { ConsumerInfoResult } from '../../domain/account/queries/consumer';
+import type { ConsumerInfoResult } from '../../domain/account/consumer';
 import { serverName } from '../../domain/base/ids';
 import type { ConsumerFacts, PriorityGroup } from '../../domain/config/consumer/info';
 import { readConsumerConfig } from '../../domain/config/consumer/wire';

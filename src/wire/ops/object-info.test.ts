@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { maxObjectDetails } from '../../domain/account/queries/buckets';
+import { maxObjectDetails } from '../../domain/buckets/buckets';
 import { objectInfo } from './object-info';
 
 const decode = (value: unknown) => {

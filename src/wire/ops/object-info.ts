@@ -1,5 +1,5 @@
-import { maxObjectDetails, type ObjectRow } from '../../domain/account/queries/buckets';
-import { isPlainToken } from '../../domain/account/queries/object-entry';
+import { maxObjectDetails, type ObjectRow } from '../../domain/buckets/buckets';
+import { isPlainToken } from '../../domain/buckets/object-entry';
 import { field, fields, flag, Mismatch, optional, size, text, type Decoder } from '../decode';
 import { family } from '../family';
 

@@ -1,4 +1,4 @@
-import type { MessageHeaders } from '../../domain/account/queries/messages';
+import type { MessageHeaders } from '../../domain/messages/reading/messages';
 import { count, type Count } from '../../domain/base/count';
 import { serverMs, type ServerMs } from '../../domain/base/time';
 import { counter, field, fields, Mismatch, optional, time } from '../decode';

@@ -1,4 +1,4 @@
-import type { StreamFacts } from '../../domain/account/queries/messages';
+import type { StreamFacts } from '../../domain/messages/reading/messages';
 import type { Count } from '../../domain/base/count';
 import type { ServerMs } from '../../domain/base/time';
 import {

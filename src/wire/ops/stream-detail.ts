@@ -1,4 +1,4 @@
-import type { StreamConfigResult } from '../../domain/account/queries/queries';
+import type { StreamConfigResult } from '../../domain/account/queries';
 import { readStreamConfig } from '../../domain/config/stream/wire';
 import { field, fields } from '../decode';
 import { exact } from '../exact';

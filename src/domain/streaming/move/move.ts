@@ -1,4 +1,4 @@
-import type { AccountQueryFailure } from '../../account/queries/queries';
+import type { AccountQueryFailure } from '../../account/queries';
 import type { Outcome } from '../../actions/commands/command';
 import type { AccountId, DomainName } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';

@@ -1,4 +1,4 @@
-import type { SequenceRange } from '../../../domain/account/queries/messages';
+import type { SequenceRange } from '../../../domain/messages/reading/messages';
 import { add, compare, max, subtract, type Count } from '../../../domain/base/count';
 import type { AccountId, StreamKey } from '../../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../../domain/base/time';

@@ -1,6 +1,6 @@
 import { isSettled } from '../../../domain/cluster/model/failure-state';
 import type { Commands } from '../../../commands/create-commands';
-import type { QueryingPage } from '../../../domain/account/queries/querying-page';
+import type { QueryingPage } from '../../../domain/account/querying-page';
 import { accountInKey, consumerPlace, type StreamKey } from '../../../domain/base/ids';
 import type { DurationMs } from '../../../domain/base/time';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';

@@ -5,7 +5,7 @@ import { ok } from '../../../lib/result';
 import { type OpHandlers, notAvailable } from '../../serving/op-server';
 import { type EngineModule, type ModuleContext, editorOf } from '../../session/module';
 import type { AccountId } from '../../../domain/base/ids';
-import { noSchemas, type ProtobufSchemas } from '../../../domain/account/protobuf/schemas';
+import { noSchemas, type ProtobufSchemas } from '../../../domain/messages/protobuf/schemas';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';

@@ -1,5 +1,5 @@
 import type { RunStart } from '../../../contract/features/runs';
-import type { QueryingPage } from '../../../domain/account/queries/querying-page';
+import type { QueryingPage } from '../../../domain/account/querying-page';
 import { bulkCommand } from '../../../domain/actions/bulk/bulk';
 import type { AnyStep } from '../../../domain/actions/steps/run-steps';
 import { streamPlace } from '../../../domain/base/ids';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { ConsumerInfoResult } from '../../../domain/account/queries/consumer';
+import type { ConsumerInfoResult } from '../../../domain/account/consumer';
 import { consumerPlace, streamPlace, type ConsumerKey } from '../../../domain/base/ids';
 import { consumerFields } from '../../../domain/config/consumer/fields';
 import { consumerSettings } from '../../../domain/config/consumer/wire';

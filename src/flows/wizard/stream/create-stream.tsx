@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { StreamConfigResult } from '../../../domain/account/queries/queries';
+import type { StreamConfigResult } from '../../../domain/account/queries';
 import { accountId, domainName, streamKey, streamName } from '../../../domain/base/ids';
 import { streamConfig, streamFields } from '../../../domain/config/stream/fields';
 import { useCluster } from '../../../state/cluster/use-rows';

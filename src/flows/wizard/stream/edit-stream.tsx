@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { StreamConfigResult } from '../../../domain/account/queries/queries';
+import type { StreamConfigResult } from '../../../domain/account/queries';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
 import type { StreamModel } from '../../../domain/cluster/model/cluster-model';
 import { jsonText } from '../../../domain/config/schema/json-text';

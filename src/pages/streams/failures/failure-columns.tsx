@@ -3,7 +3,7 @@ import type { NameKind } from '../../../ui/names/name-scope';
 import { Button } from '../../../ui/button';
 import { exportedTime } from '../../../widgets/exported';
 import { When } from '../../../widgets/activity/when';
-import { PreviewText } from '../../../widgets/body/preview-text';
+import { PreviewText } from '../../../widgets/messages/preview-text';
 import { Name } from '../../../widgets/name';
 import { paths } from '../../../text/paths';
 import { useAccountNames } from '../../../state/account/use-account-names';

@@ -1,5 +1,5 @@
 import { useFailures, trackedKey, refOf } from '../../../state/cluster/use-failures';
-import { maxSearchTextLength } from '../../../domain/account/queries/message-search';
+import { maxSearchTextLength } from '../../../domain/messages/reading/message-search';
 import { useThrottled } from '../../../ui/use-throttled';
 import type { TrackedRef } from '../../../domain/failures/tracked-message';
 import type { DurationMs } from '../../../domain/base/time';

@@ -1,8 +1,8 @@
-import { blockedRange, type BlockedRange } from '../../../domain/account/queries/blocking-message';
+import { blockedRange, type BlockedRange } from '../../../domain/messages/reading/blocking-message';
 import { streamPlace, type ConsumerKey, type StreamKey } from '../../../domain/base/ids';
 import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
 import { subjectKey } from '../../../domain/cluster/diagnosis/subjects';
-import { useBlockingMessage } from '../../../state/account/use-blocking-message';
+import { useBlockingMessage } from '../../../state/messages/use-blocking-message';
 import { useIncidents } from '../../../state/cluster/use-incidents';
 import { useConsumer } from '../../../state/cluster/use-streams';
 import { useClusterKey } from '../../../state/use-page-search';

@@ -1,4 +1,4 @@
-import { backupCommands } from '../../../domain/account/backup/commands';
+import { backupCommands } from '../../../domain/backups/commands';
 import type { PeerTarget } from '../../../domain/actions/commands/command';
 import { emptyVoteIgnoredSince, preferredSince, rescueSince } from '../../../domain/actions/preconditions/min-versions';
 import { peerId, streamPlace, type DomainName, type StreamKey } from '../../../domain/base/ids';

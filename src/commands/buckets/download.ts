@@ -1,0 +1,76 @@
+import { maxDownloadBytes } from '../../domain/buckets/buckets';
+import type { BucketArgs } from '../../domain/account/client-queries';
+import { isPlainToken } from '../../domain/buckets/object-entry';
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { QueryingPage } from '../../domain/account/querying-page';
+import type { FileSink } from '../../domain/base/files';
+import { err, ok, type Result } from '../../lib/result';
+import { getObject } from '../../transport/account-download';
+import type { BucketAddress } from '../../transport/account-stores';
+import type { Transport } from '../../transport/transport';
+import type { PipelineDeps } from '../deps';
+import { withSink } from '../account/file-sink';
+import type { JobStarter } from '../account/jobs';
+import { entryAt, readRow, Transfer } from './objects';
+import { clientFailure, ownBucket } from '../account/own-connection';
+import { untilExpiry } from '../account/until-expiry';
+
+interface WantedObject {
+  readonly entry: string;
+  readonly name: string;
+}
+
+/** Downloads an object from a store, and hands it over once its digest is verified. */
+export function downloadJob(
+  deps: PipelineDeps,
+  args: BucketArgs & WantedObject,
+  page: QueryingPage,
+): Result<JobStarter, AccountQueryFailure> {
+  const bucket = ownBucket(deps, args.stream, 'OBJ_');
+  if (!bucket.ok) return bucket;
+  if (!isPlainToken(args.entry)) return err({ kind: 'unsendable' });
+  const { transport, place } = bucket.value;
+  return ok(({ signal, changed }) => {
+    const transfer = new Transfer('download', args.name, 0, changed);
+    return {
+      report: () => ({ report: transfer.report }),
+      run: () =>
+        untilExpiry(transport, () =>
+          withSink(page, args, (sink) => download(transport, place, args, { transfer, sink }, signal)),
+        ),
+      link: transport,
+    };
+  });
+}
+
+async function download(
+  transport: Transport,
+  place: BucketAddress,
+  wanted: WantedObject,
+  { transfer, sink }: { readonly transfer: Transfer; readonly sink: FileSink },
+  signal: AbortSignal,
+): Promise<AccountQueryFailure | 'done'> {
+  const there = await entryAt(transport, place, wanted.entry);
+  if (!there.ok) return there.error;
+  const unwanted = new AbortController();
+  let bytes = 0;
+  const take = async (chunk: Uint8Array, size: number) => {
+    bytes += chunk.byteLength;
+    transfer.at(bytes, size);
+    const written = Math.max(bytes, size) > maxDownloadBytes ? null : await sink.write(chunk);
+    if (written?.ok === false) transfer.notStored(written.error);
+    if (written?.ok !== true) unwanted.abort();
+  };
+  const got = await getObject(transport, place, wanted, take, AbortSignal.any([signal, unwanted.signal]));
+  if (transfer.report.fault !== undefined) return { kind: 'unreadable' };
+  if (unwanted.signal.aborted) return { kind: 'tooLarge', limitBytes: maxDownloadBytes };
+  if (!got.ok) return clientFailure(got.error);
+  if (got.value === null) return { kind: 'refused', code: null, description: 'object not found' };
+  const file = await sink.finish();
+  if (!file.ok) {
+    transfer.notStored(file.error);
+    return { kind: 'unreadable' };
+  }
+  transfer.done(readRow(wanted.entry, got.value.info), file.value);
+  return 'done';
+}

@@ -1,0 +1,70 @@
+import type { AccountQueries } from '../../contract/contract';
+import { isKey, type KeyEntry } from '../../domain/buckets/buckets';
+import type { KeyArgs, KeyWriteArgs } from '../../domain/account/client-queries';
+import { err, ok } from '../../lib/result';
+import { keyHistory as readHistory, withKeys, type StoredKey } from '../../transport/account-keys';
+import type { PipelineDeps } from '../deps';
+import type { Queried } from '../account/api-request';
+import { keyRowOf } from './watched-keys';
+import { clientFailure, ownBucket } from '../account/own-connection';
+import { batchBytes } from '../messages/scan-forward';
+
+/** All revisions of a key that the bucket keeps, newest first. */
+export async function keyHistory(
+  deps: PipelineDeps,
+  { stream, key }: KeyArgs,
+  signal: AbortSignal,
+): Queried<readonly KeyEntry[]> {
+  const bucket = ownBucket(deps, stream, 'KV_');
+  if (!bucket.ok) return bucket;
+  if (!isKey(key)) return err({ kind: 'unsendable' });
+  const { transport, place } = bucket.value;
+  const history = new BoundedHistory();
+  const read = await withKeys(transport, place, 'read', (keys) =>
+    readHistory(keys, key, (entry) => history.add(entry), { clock: deps.clock, signal }),
+  );
+  if (signal.aborted) return err({ kind: 'aborted' });
+  return read.ok ? ok(history.entries.toReversed()) : err(clientFailure(read.error));
+}
+
+/** Keeps the newest value, and earlier ones as far as they fit into a batch. */
+class BoundedHistory {
+  readonly entries: KeyEntry[] = [];
+  #bytes = 0;
+  #firstKept = 0;
+
+  add(entry: StoredKey): void {
+    this.#bytes += entry.value.length;
+    while (this.#bytes > batchBytes) {
+      const oldest = this.entries[this.#firstKept];
+      if (oldest === undefined) break;
+      if (oldest.value.length > 0)
+        this.entries[this.#firstKept] = { ...oldest, value: new Uint8Array(), isOmitted: true };
+      this.#bytes -= oldest.value.length;
+      this.#firstKept += 1;
+    }
+    this.entries.push({ ...keyRowOf(entry), value: entry.value });
+  }
+}
+
+/**
+ * Writes once. The server rejects an unexpected revision (10071).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L896
+ */
+export async function keyWrite(
+  deps: PipelineDeps,
+  { stream, key, write }: KeyWriteArgs,
+): Queried<AccountQueries['keyWrite']['value']> {
+  const bucket = ownBucket(deps, stream, 'KV_');
+  if (!bucket.ok) return bucket;
+  if (!isKey(key)) return err({ kind: 'unsendable' });
+  const { transport, place } = bucket.value;
+  const expected = write.revision === null ? {} : { previousSeq: Number(write.revision) };
+  const written = await withKeys(transport, place, 'change', async (keys) => {
+    if (write.kind === 'put') return keys.put(key, write.value, expected);
+    if (write.kind === 'delete') await keys.delete(key, expected);
+    else await keys.purge(key, expected);
+    return null;
+  });
+  return written.ok ? ok({ revision: written.value }) : err(clientFailure(written.error));
+}

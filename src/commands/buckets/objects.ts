@@ -1,0 +1,117 @@
+import {
+  maxEntryBytes,
+  maxObjects,
+  type ObjectList,
+  type ObjectRow,
+  type TransferReport,
+} from '../../domain/buckets/buckets';
+import type { BucketArgs } from '../../domain/account/client-queries';
+import { entryOf, isPlainToken } from '../../domain/buckets/object-entry';
+import type { FinishedFile, SinkFault } from '../../domain/base/files';
+import { err, ok } from '../../lib/result';
+import type { BucketAddress } from '../../transport/account-stores';
+import { listEntries, readEntry, replaceEntry } from '../../transport/object-entries';
+import type { Transport } from '../../transport/transport';
+import { objectInfo, type ObjectInfo } from '../../wire/ops/object-info';
+import type { PipelineDeps } from '../deps';
+import type { Queried } from '../account/api-request';
+import { clientFailure, ownBucket, writableObjectStore } from '../account/own-connection';
+
+/** Lists the objects in a store. Undecodable entries are counted, and a bad entry never affects the others. */
+export async function objectList(deps: PipelineDeps, { stream }: BucketArgs): Queried<ObjectList> {
+  const bucket = ownBucket(deps, stream, 'OBJ_');
+  if (!bucket.ok) return bucket;
+  const { transport, place } = bucket.value;
+  const objects: ObjectRow[] = [];
+  const state = { unreadable: 0, cut: false, bytes: 0 };
+  const listed = await listEntries(transport, place, ({ entry, body }) => {
+    state.bytes += body.byteLength;
+    state.cut = objects.length >= maxObjects || state.bytes > maxEntryBytes;
+    if (state.cut) return false;
+    // An empty body is the marker that servers leave in place of a removed entry.
+    if (body.byteLength === 0) return true;
+    const read = isPlainToken(entry) ? objectInfo.read(body) : null;
+    if (read?.ok !== true) state.unreadable += 1;
+    else if (!read.value.deleted) objects.push(rowOf(entry, read.value));
+    return true;
+  });
+  if (!listed.ok) return err(clientFailure(listed.error));
+  return ok({ objects, unreadable: state.unreadable, cut: state.cut });
+}
+
+/** Deletes an object and its chunks. */
+export async function objectDelete(
+  deps: PipelineDeps,
+  { stream, entry }: BucketArgs & { readonly entry: string },
+): Queried<null> {
+  const bucket = writableObjectStore(deps, stream);
+  if (!bucket.ok) return bucket;
+  if (!isPlainToken(entry)) return err({ kind: 'unsendable' });
+  const { transport, place } = bucket.value;
+  const found = await entryAt(transport, place, entry);
+  if (!found.ok) return found;
+  if (found.value === null) return ok(null);
+  const { object, nuid } = found.value;
+  // The same format that clients write.
+  const about = { name: object.name, description: object.description, bucket: place.bucket, nuid };
+  const gone = { ...about, size: 0, chunks: 0, digest: '', mtime: object.modified, deleted: true };
+  const body = new TextEncoder().encode(JSON.stringify(gone));
+  // A link has no chunks, so purge a name that no chunk has.
+  const deleted = await replaceEntry(transport, place, { entry, body }, nuid === '' ? 'none' : nuid);
+  return deleted.ok ? ok(null) : err(clientFailure(deleted.error));
+}
+
+/** `null`: there is no such object, not even a deleted one. */
+export async function entryAt(transport: Transport, place: BucketAddress, entry: string): Queried<ObjectInfo | null> {
+  const body = await readEntry(transport, place, entry);
+  if (!body.ok) return err(clientFailure(body.error));
+  if (body.value === null) return ok(null);
+  const read = objectInfo.read(body.value);
+  return read.ok ? ok(read.value) : err({ kind: 'unreadable' });
+}
+
+/** Tracks the progress of a file transfer. */
+export class Transfer {
+  #report: TransferReport;
+
+  constructor(
+    kind: TransferReport['kind'],
+    name: string,
+    size: number,
+    private readonly changed: () => void,
+  ) {
+    this.#report = { kind, name, bytes: 0, size, object: null, content: null };
+  }
+
+  get report(): TransferReport {
+    return this.#report;
+  }
+
+  at(bytes: number, size = this.#report.size): void {
+    // The last acknowledgement is for the object's entry, not for its data.
+    this.#report = { ...this.#report, bytes: Math.min(bytes, size), size };
+    this.changed();
+  }
+
+  done(object: ObjectRow | null, content: FinishedFile | null): void {
+    this.#report = { ...this.#report, object, content };
+  }
+
+  notStored(fault: SinkFault): void {
+    this.#report = { ...this.#report, fault };
+  }
+
+  leaves(left: NonNullable<TransferReport['left']>): void {
+    this.#report = { ...this.#report, left };
+    this.changed();
+  }
+}
+
+export function rowOf(entry: string, { object }: ObjectInfo): ObjectRow {
+  return { ...object, entry, misnamed: entryOf(object.name) !== entry };
+}
+
+export function readRow(entry: string, info: unknown): ObjectRow | null {
+  const read = objectInfo.decode(info);
+  return read.ok ? rowOf(entry, read.value) : null;
+}

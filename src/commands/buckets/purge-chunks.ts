@@ -1,0 +1,63 @@
+import type { LeftoverChunks } from '../../domain/buckets/buckets';
+import type { Command } from '../../domain/actions/commands/command';
+import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
+import type { DurationMs } from '../../domain/base/time';
+import { sleep } from '../../lib/waiting';
+import type { Transport } from '../../transport/transport';
+import { runAudited } from '../audited';
+import type { PipelineDeps } from '../deps';
+import { planUnattended, runCommand } from '../run';
+
+type ChunkPurgeCommand = Extract<Command, { kind: 'streamPurge' }>;
+
+/** How long to keep trying (ms). A killed server is replaced within seconds, or restarted. */
+const retryFor: DurationMs = 10 * 60_000;
+const retryInterval: DurationMs = 1000;
+
+/**
+ * Removes the chunks of an interrupted upload once its store responds again, because servers keep unreferenced chunks
+ * forever. `isNamed`: whether the entry was stored after all, or `null` if that is not known yet.
+ */
+export async function cleanUpChunks(
+  deps: PipelineDeps,
+  transport: Transport,
+  purge: ChunkPurgeCommand,
+  isNamed: () => Promise<boolean | null>,
+): Promise<LeftoverChunks | 'stored'> {
+  for (let waited = 0; waited < retryFor && !isClosed(transport); waited += retryInterval) {
+    const named = await isNamed();
+    if (named === true) return 'stored';
+    const left = named === null ? null : await purgeChunks(deps, purge);
+    if (left !== null) return left;
+    await sleep(deps.clock, retryInterval);
+  }
+  return 'unknown';
+}
+
+/** Purges through the action pipeline. `null`: not done or not verified, and worth retrying. */
+export async function purgeChunks(deps: PipelineDeps, purge: ChunkPurgeCommand): Promise<LeftoverChunks | null> {
+  const plan = await planUnattended(deps, purge);
+  const { permit } = plan;
+  if (permit.kind === 'refused') return refusedFor(permit.reason);
+  const outcome = await runAudited(deps, plan, () => runCommand(deps, plan));
+  switch (outcome.kind) {
+    case 'verified':
+      return 'removed';
+    case 'notVerified':
+      return null;
+    case 'failed':
+      return 'there';
+    case 'aborted':
+      return outcome.reason === 'planChanged' ? null : refusedFor(outcome.reason);
+  }
+}
+
+function refusedFor(reason: RefusalReason): LeftoverChunks | null {
+  if (reason === 'unchanged') return 'nothing';
+  return isTransientRefusal(reason) || reason === 'accountNotLive' || reason === 'notReported' ? null : 'there';
+}
+
+/** A separate function, so that TypeScript does not narrow the state from an earlier check. */
+function isClosed({ state }: Transport): boolean {
+  return state === 'closed';
+}

@@ -1,0 +1,68 @@
+import type { BucketArgs, UploadArgs } from '../../domain/account/client-queries';
+import { entryOf } from '../../domain/buckets/object-entry';
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import { ok, type Result } from '../../lib/result';
+import { putObject } from '../../transport/account-objects';
+import type { BucketAddress } from '../../transport/account-stores';
+import type { Transport } from '../../transport/transport';
+import type { PipelineDeps } from '../deps';
+import type { JobStarter } from '../account/jobs';
+import { entryAt, readRow, rowOf, Transfer } from './objects';
+import { clientFailure, writableObjectStore } from '../account/own-connection';
+import { cleanUpChunks } from './purge-chunks';
+import { untilExpiry } from '../account/until-expiry';
+
+/** Uploads a file to a store. An interrupted upload leaves nothing behind, provided the store can be reached. */
+export function uploadJob(deps: PipelineDeps, args: BucketArgs & UploadArgs): Result<JobStarter, AccountQueryFailure> {
+  const bucket = writableObjectStore(deps, args.stream);
+  if (!bucket.ok) return bucket;
+  const { transport, place } = bucket.value;
+  return ok(({ signal, changed }) => {
+    const transfer = new Transfer('upload', args.name, args.content.size, changed);
+    return {
+      report: () => ({ report: transfer.report }),
+      run: () => untilExpiry(transport, () => upload(deps, transport, place, args, transfer, signal)),
+      link: transport,
+    };
+  });
+}
+
+async function upload(
+  deps: PipelineDeps,
+  transport: Transport,
+  place: BucketAddress,
+  { stream, name, description, content, replaces }: BucketArgs & UploadArgs,
+  transfer: Transfer,
+  signal: AbortSignal,
+): Promise<AccountQueryFailure | 'done'> {
+  const entry = entryOf(name);
+  // The old object's chunks are removed afterwards, so its entry must identify them unambiguously.
+  const before = await entryAt(transport, place, entry);
+  if (!before.ok) return before.error;
+  if (before.value?.deleted === false && replaces !== true)
+    return { kind: 'notSent', reason: 'replacementUnconfirmed' };
+  const begun = new Set<string>();
+  const listener = {
+    begun: (subject: string) => void begun.add(subject),
+    acknowledged: (bytes: number) => transfer.at(bytes),
+  };
+  const put = await putObject(transport, place, { entry, name, description, content }, listener, signal);
+  if (put.ok) {
+    transfer.done(readRow(entry, put.value), null);
+    return 'done';
+  }
+  const [chunkSubject] = begun;
+  if (chunkSubject === undefined) return clientFailure(put.error);
+  transfer.leaves('removing');
+  const purge = { kind: 'streamPurge', stream, filter: chunkSubject, upToSequence: null, keep: null } as const;
+  const left = await cleanUpChunks(deps, transport, purge, async () => {
+    const found = await entryAt(transport, place, entry);
+    if (!found.ok) return null;
+    if (found.value === null || !chunkSubject.endsWith(`.${found.value.nuid}`)) return false;
+    transfer.done(rowOf(entry, found.value), null);
+    return true;
+  });
+  if (left === 'stored') return 'done';
+  transfer.leaves(left);
+  return clientFailure(put.error);
+}

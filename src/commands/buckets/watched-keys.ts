@@ -1,0 +1,145 @@
+import { maxKeys, type KeyOperation, type KeyRow, type KeysReport } from '../../domain/buckets/buckets';
+import type { ContentLease, OverBudget } from '../../domain/account/content-budget';
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { Clock } from '../../domain/base/clock';
+import { serverMs } from '../../domain/base/time';
+import { patternMatches } from '../../domain/session/access/rights';
+import { ok } from '../../lib/result';
+import { operationOf, watchKeys, type StoredKey } from '../../transport/account-keys';
+import { onAbort } from '../../transport/listeners';
+import { memoryFor } from '../account/content-access';
+import { firstRevision } from '../account/jobs';
+import { clientFailure, type OwnBucket } from '../account/own-connection';
+import { batchBytes } from '../messages/scan-forward';
+
+/** Maximum rows per response. More at once would make the page stutter. */
+const maxChangedRows = 5000;
+/** The memory of a row without its key (bytes). */
+const rowBytes = 220;
+/** What a watch takes before it has any row, so that the budget also limits their number (bytes). */
+const watchBytes = 256 * 1024;
+
+/** The keys of a bucket, kept current for as long as a page follows them. */
+export class WatchedKeys {
+  #onFilled: () => void = () => undefined;
+  /** Resolves when the watch is over, with its failure if it had one. */
+  readonly ended: Promise<AccountQueryFailure | null>;
+  /** Resolves once it has all the rows that it will get at first, or has ended. */
+  readonly filled = new Promise<void>((resolve) => (this.#onFilled = resolve));
+  /** Ordered by last change. */
+  readonly #rows = new Map<string, { readonly row: KeyRow; readonly update: number }>();
+  readonly #followers = new Set<() => void>();
+  readonly #stop = new AbortController();
+  readonly #state = { complete: false, cut: false };
+  /** Enough to read a value. */
+  readonly #spare: number;
+  #updates = 0;
+  #refusal: OverBudget | null = null;
+
+  constructor(
+    { transport, place, clock }: OwnBucket & { readonly clock: Pick<Clock, 'after'> },
+    filter: string,
+    private readonly lease: ContentLease,
+    after: Promise<void> = Promise.resolve(),
+  ) {
+    this.#spare = memoryFor(Math.max(batchBytes, transport.link?.maxPayload ?? 0));
+    const complete = () => {
+      this.#state.complete = !this.#stop.signal.aborted;
+      this.#onFilled();
+      this.#changed();
+    };
+    // For `a*`, older servers begin with `ab` too, but would not tell of its changes.
+    const key = (entry: StoredKey) => {
+      if (patternMatches(filter, entry.key.split('.'))) this.#take(entry);
+    };
+    const listener = { key, complete };
+    const { signal } = this.#stop;
+    this.ended = after
+      .then(() =>
+        signal.aborted || !this.#hasRoom(watchBytes)
+          ? ok(null)
+          : watchKeys(transport, place, filter, listener, { clock, signal }),
+      )
+      .then((watched) => this.#refusal ?? (watched.ok ? null : clientFailure(watched.error)))
+      .finally(() => {
+        this.#end();
+        this.#onFilled();
+      });
+  }
+
+  /** Whether a new list would have the same rows. A watch is not told of keys that expire, or of a purge of the stream. */
+  isAsGoodAsNew(storedKeys: number | undefined): boolean {
+    const { complete, cut } = this.#state;
+    // That number is a poll old, so what is cheap to read is read again.
+    const isConfirmed = !cut && this.#rows.size > maxChangedRows && this.#rows.size === storedKeys;
+    return !this.#stop.signal.aborted && (!complete || isConfirmed);
+  }
+
+  /** Counts the updates so far, and then each further one. The watch ends with its last follower. */
+  follow(changed: (updates?: number) => void, signal: AbortSignal): Promise<AccountQueryFailure | null> {
+    this.#followers.add(changed);
+    if (this.#updates > 0) changed(this.#updates);
+    return new Promise((resolve, reject) => {
+      const forget = onAbort(signal, () => {
+        this.#followers.delete(changed);
+        if (this.#followers.size === 0) this.#end();
+        resolve(null);
+      });
+      void this.ended.then(resolve, reject).finally(forget);
+    });
+  }
+
+  /** `after` and `upTo` are revisions of a job that follows it. */
+  report(after: number): { readonly report: KeysReport; readonly upTo?: number } {
+    const changed: KeyRow[] = [];
+    const report = { kind: 'keys', changed, ...this.#state } as const;
+    for (const { row, update } of this.#rows.values()) {
+      const revision = firstRevision + update;
+      if (revision <= after) continue;
+      if (changed.length === maxChangedRows) return { report: { ...report, complete: false }, upTo: revision - 1 };
+      changed.push(row);
+    }
+    return { report };
+  }
+
+  #take(entry: StoredKey): void {
+    if (this.#stop.signal.aborted) return;
+    const row = keyRowOf(entry);
+    const isKnown = this.#rows.delete(row.key);
+    if (!isKnown && this.#rows.size >= maxKeys) {
+      this.#state.cut = true;
+      this.#onFilled();
+    } else if (isKnown || this.#hasRoom(rowBytes + row.key.length)) {
+      this.#rows.set(row.key, { row, update: this.#updates + 1 });
+      this.#changed();
+    }
+  }
+
+  #hasRoom(bytes: number): boolean {
+    this.#refusal = this.lease.grow(bytes, this.#spare);
+    if (this.#refusal !== null) this.#end();
+    return this.#refusal === null;
+  }
+
+  #changed(): void {
+    this.#updates += 1;
+    for (const changed of this.#followers) changed();
+  }
+
+  #end(): void {
+    this.#stop.abort();
+    this.lease.release();
+  }
+}
+
+const operations: Readonly<Record<StoredKey['operation'], KeyOperation>> = {
+  PUT: 'put',
+  DEL: 'delete',
+  PURGE: 'purge',
+};
+
+export function keyRowOf(entry: StoredKey): KeyRow {
+  const { key, revision, created, length } = entry;
+  const size = Number.isSafeInteger(length) && length >= 0 ? length : null;
+  return { key, revision, operation: operations[operationOf(entry)], at: serverMs(created.getTime()), size };
+}

@@ -1,0 +1,72 @@
+import type { MessageAt, StreamMessage } from '../../domain/messages/reading/messages';
+import type { Count } from '../../domain/base/count';
+import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
+import { isSubject } from '../../domain/base/subjects';
+import { err, ok } from '../../lib/result';
+import { storedMessageReply, type StoredMessage } from '../../wire/ops/stored-message';
+import type { PipelineDeps } from '../deps';
+import { isRefusal, requestApi, type Queried } from '../account/api-request';
+import { decompressBody } from './decompress-body';
+
+/** A body of many megabytes takes a while over a slow connection (ms). */
+const messageDeadline = 15_000;
+
+/** Fetches one full message from the leader, whose response contains the headers byte for byte. */
+export async function message(
+  deps: PipelineDeps,
+  { stream, at }: { readonly stream: StreamKey; readonly at: MessageAt },
+): Queried<StreamMessage | null> {
+  const found = await getMessage(deps, streamPlace(stream), queryOf(at));
+  if (!found.ok) return found;
+  if (found.value === null) return ok(null);
+  const { headers, body } = found.value;
+  return ok({ ...found.value, opened: await decompressBody(body, encodingOf(headers)) });
+}
+
+/** The request body of `STREAM.MSG.GET`. */
+export interface MessageQuery {
+  readonly seq?: Count;
+  readonly last_by_subj?: string;
+  readonly next_by_subj?: string;
+  /** RFC 3339. Supported from 2.11 on; older servers ignore it. */
+  readonly start_time?: string;
+}
+
+/** `null`: the server has no such message. */
+export async function getMessage(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  query: MessageQuery,
+): Queried<StoredMessage | null> {
+  const subject = query.last_by_subj ?? query.next_by_subj;
+  if (subject !== undefined && !isSubject(subject)) return err({ kind: 'unsendable' });
+  const tokens = ['STREAM', 'MSG', 'GET', place.name];
+  const answer = await requestApi(deps, place, tokens, bodyOf(query), storedMessageReply, messageDeadline);
+  if (answer.ok) return answer;
+  return isRefusal(answer.error, 'messageNotFound') ? ok(null) : answer;
+}
+
+/** Builds the JSON by hand, because a sequence may be too large for a JavaScript number. */
+export function bodyOf(query: Readonly<Record<string, Count | string | undefined>> | MessageQuery): string {
+  const parts = Object.entries(query).flatMap(([name, value]: [string, Count | string | undefined]) =>
+    value === undefined ? [] : [`"${name}":${typeof value === 'string' ? JSON.stringify(value) : String(value)}`],
+  );
+  return `{${parts.join(',')}}`;
+}
+
+function queryOf(at: MessageAt): MessageQuery {
+  switch (at.kind) {
+    case 'sequence':
+      return { seq: at.seq };
+    case 'last':
+      return { last_by_subj: at.subject };
+    case 'next':
+      return { seq: at.seq, next_by_subj: at.subject };
+  }
+}
+
+/** The body's compression, as declared by the publisher. */
+export function encodingOf(headers: StreamMessage['headers']): string {
+  if (headers.kind !== 'read') return '';
+  return headers.fields.find(([name]) => name.toLowerCase() === 'content-encoding')?.[1].toLowerCase() ?? '';
+}

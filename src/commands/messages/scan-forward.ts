@@ -1,0 +1,153 @@
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import { add, compare, type Count } from '../../domain/base/count';
+import type { StreamAddress } from '../../domain/base/ids';
+import type { LocalMs } from '../../domain/base/time';
+import { err, ok, type Result } from '../../lib/result';
+import { isToken } from '../../transport/subject';
+import type { Reply } from '../../transport/transport';
+import { readDirectReply, type StoredMessage } from '../../wire/ops/stored-message';
+import type { AccountConnections } from '../account-connections';
+import type { PipelineDeps } from '../deps';
+import { failureOf, type Queried } from '../account/api-request';
+import { bodyOf, getMessage, type MessageQuery } from './message';
+
+/** Which messages to read, oldest first. */
+export interface ScanRequest {
+  readonly from: Count;
+  /** Last sequence of interest. */
+  readonly upTo: Count;
+  /** Subject filter, which may contain wildcards. Empty matches all. */
+  readonly filter: string;
+  readonly maxMessages: number;
+  /** The scan stops after this many body bytes. */
+  readonly maxBytes: number;
+}
+
+export type ScannedMessage = Omit<StoredMessage, 'headerBlock'>;
+
+export interface ScanResult<Message extends ScannedMessage = ScannedMessage> {
+  readonly messages: readonly Message[];
+  /** More messages match, up to the last sequence of interest. */
+  readonly more: boolean;
+}
+
+/** Maximum body bytes per batch. */
+export const batchBytes = 4 * 1024 * 1024;
+/** Messages per scan of the leader in a long read. Few, so that progress shows even over a slow connection. */
+export const leaderReadMessages = 65;
+
+/** If a batch has no end marker this long (ms) after its last reply, the rest was lost in transit. */
+const quietMs = 1000;
+const batchDeadline = 5000;
+/** How long to skip replicas after a batch request to them failed (ms). */
+const directGetBackoffMs = 60_000;
+/** Concurrent requests to the leader. */
+const parallel = 8;
+
+const directGetFailures = new WeakMap<AccountConnections, Map<string, LocalMs>>();
+
+/**
+ * Reads a batch from any replica (2.11+, if the stream allows direct get). `null`: not possible this way. An account
+ * reached through an import may let only one reply through (no `response_type: stream`).
+ */
+export async function scanReplicas(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  scan: ScanRequest,
+): Promise<Result<ScanResult, AccountQueryFailure> | null> {
+  const set = directGetFailures.get(deps.senders) ?? new Map<string, LocalMs>();
+  directGetFailures.set(deps.senders, set);
+  const key = `${place.domain}\n${place.account}\n${place.name}`;
+  const backOff = () => {
+    set.set(key, deps.clock.now());
+    return null;
+  };
+  const since = set.get(key);
+  if (since !== undefined && deps.clock.now() - since < directGetBackoffMs) return null;
+  const prefix = deps.apiPrefix(place.account, place.domain);
+  const subject = [...(prefix ?? []), 'DIRECT', 'GET', place.name];
+  if (prefix === null || !subject.every(isToken)) return null;
+  const { from, maxMessages, maxBytes, filter } = scan;
+  const body = bodyOf({
+    seq: from,
+    batch: maxMessages,
+    max_bytes: maxBytes,
+    next_by_subj: filter === '' ? '>' : filter,
+  });
+  const read = ({ added, status, payload, earlier }: Reply) => readDirectReply(added, status, payload, earlier);
+  const isLast = (reply: Reply) => {
+    const { kind, ...rest } = read(reply);
+    return kind !== 'message' || ('pending' in rest && rest.pending === null);
+  };
+  const options = { deadlineMs: batchDeadline, quietMs, expect: isLast };
+  const gathered = await deps.senders.gather(place.account, { subject, body }, options);
+  if (!gathered.ok) {
+    const failure = failureOf(gathered.error);
+    return failure.kind === 'notLive' || failure.kind === 'aborted' ? err(failure) : backOff();
+  }
+  const { replies, damaged, complete } = gathered.value;
+  const parts = replies.map(read);
+  const last = parts.at(-1);
+  if (!complete || last === undefined) return backOff();
+  // Only the leader can return a message byte for byte if the client library cannot parse its headers.
+  if (damaged.length > 0 || parts.some(({ kind }) => kind === 'unreadable')) return null;
+  if (last.kind === 'message') return backOff();
+  // A mirror with `mirror_direct` responds too, and may hold only some of the messages.
+  if (replies.some(({ added }) => (added?.get('Nats-Stream') ?? place.name) !== place.name)) return null;
+  const messages = parts.flatMap((part) => (part.kind === 'message' ? [part.message] : []));
+  return ok(upTo(scan, messages, last.kind === 'end' && last.pending !== null && last.pending > 0));
+}
+
+/** Drops messages beyond the last sequence of interest. */
+function upTo(scan: ScanRequest, messages: readonly ScannedMessage[], hasPending: boolean): ScanResult {
+  const kept = messages.filter(({ seq }) => compare(seq, scan.upTo) <= 0);
+  const last = kept.at(-1);
+  return {
+    messages: kept,
+    more: kept.length === messages.length && hasPending && last !== undefined && compare(last.seq, scan.upTo) < 0,
+  };
+}
+
+/**
+ * Reads messages one by one from the stream leader, which works on every version. Requests by sequence run in parallel.
+ * After a gap it requests the next message instead, which skips deleted ranges.
+ */
+export async function scanLeader(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  scan: ScanRequest,
+  signal: AbortSignal,
+): Queried<ScanResult<StoredMessage>> {
+  const { from, filter, maxMessages, maxBytes } = scan;
+  const found: StoredMessage[] = [];
+  let bytes = 0;
+  let next: Count = from;
+  let hops = true;
+  let largest = 1;
+  while (found.length < maxMessages && bytes < maxBytes && compare(next, scan.upTo) <= 0) {
+    if (signal.aborted) return err({ kind: 'aborted' });
+    const queries: readonly MessageQuery[] = hops
+      ? [{ seq: next, next_by_subj: filter === '' ? '>' : filter }]
+      : sequences(next, Math.min(parallel, Math.ceil(maxBytes / largest), maxMessages - found.length), scan.upTo).map(
+          (seq) => ({ seq }),
+        );
+    const answers = await Promise.all(queries.map((query) => getMessage(deps, place, query)));
+    const failed = answers.find((answer) => !answer.ok);
+    if (failed !== undefined) return failed;
+    const messages = answers.flatMap((answer) => (answer.ok && answer.value !== null ? [answer.value] : []));
+    const [first] = messages;
+    if (hops && (first === undefined || compare(first.seq, scan.upTo) > 0)) return ok({ messages: found, more: false });
+    found.push(...messages);
+    largest = Math.max(largest, ...messages.map(({ body }) => body.length));
+    bytes += messages.reduce((sum, { body }) => sum + body.length, 0);
+    next = add(hops && first !== undefined ? first.seq : next, hops ? 1 : queries.length);
+    hops = filter !== '' || messages.length === 0;
+  }
+  return ok({ messages: found, more: compare(next, scan.upTo) <= 0 });
+}
+
+function sequences(from: Count, maxMessages: number, upTo: Count): readonly Count[] {
+  const all: Count[] = [];
+  for (let seq = from; all.length < maxMessages && compare(seq, upTo) <= 0; seq = add(seq, 1)) all.push(seq);
+  return all;
+}

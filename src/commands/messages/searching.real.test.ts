@@ -1,0 +1,95 @@
+import '../../testing/engine/websocket';
+import { gzipSync } from 'node:zlib';
+import { beforeAll, expect, it } from 'vitest';
+import { isAtLeast } from '../../../scripts/cluster/version.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import type { SearchStep } from '../../domain/messages/reading/message-search';
+import type { Count } from '../../domain/base/count';
+import {
+  ask,
+  everything,
+  keyOf,
+  numberedStreams as streams,
+  presentUpTo,
+  readingCluster,
+} from '../../testing/engine/reading';
+import { createCommands } from '../create-commands';
+
+const present = presentUpTo(130);
+
+describeLines('2.10')('searching a stream on nats-server %s', (line) => {
+  const { askAccount, api, publish, fillNumbered, waitUntilInSync, pageOf, app } = readingCluster(line, () =>
+    Promise.resolve(createCommands),
+  );
+  beforeAll(() => Promise.all(streams.map((name) => fillNumbered(name, 130))));
+
+  for (const over of ['prefix', 'connection'] as const)
+    it(`a range is searched and saved over the ${over}`, async () => {
+      const page = await pageOf(over);
+      for (const name of streams) {
+        const range = { stream: keyOf(name), from: 1, to: 120, filter: '' };
+        const search = async (text: string, filter = '') => {
+          const steps: SearchStep[] = [];
+          for (let from: Count = 1; from <= range.to; from = steps.at(-1)?.next ?? from)
+            steps.push(await ask(page, 'messageSearch', { ...range, from, filter, text, matchCase: true, wanted: 2 }));
+          const matches = steps.flatMap((step) => step.matches.map(({ seq }) => seq));
+          return { matches, read: steps.reduce((sum, step) => sum + step.messages, 0) };
+        };
+        expect(await search('10')).toEqual({
+          matches: [10, ...present.filter((seq) => seq > 100 && seq <= 110)],
+          read: 116,
+        });
+        expect(await search('10', `${name}.ten.*`)).toEqual({ matches: [10, 110], read: 11 });
+        // The publisher's header is found, and none that a direct get adds.
+        expect((await search('Nats-Sequence: 9')).matches).toEqual([20]);
+        expect((await search('Nats-Subject')).matches).toEqual([]);
+        const saved = await ask(page, 'messageLines', { ...range, only: [5, 20] });
+        expect(JSON.parse(new TextDecoder().decode(saved.lines))).toMatchObject({
+          ...{ seq: '20', subject: `${name}.ten.20`, body: '20' },
+          headers: expect.arrayContaining([
+            ['Nats-Sequence', '9'],
+            ['nats-sequence', '8'],
+          ]) as unknown,
+        });
+      }
+    });
+
+  it('a search leaves a work queue as it is, and reports what it could not search', async () => {
+    await api('STREAM.CREATE.QUEUE', { name: 'QUEUE', subjects: ['queue'], retention: 'workqueue' });
+    const cut = gzipSync('needle '.repeat(50)).subarray(0, 15);
+    for (const body of ['purged', gzipSync('a Needle'), cut, new Uint8Array([0xff, 0]), 'hay'])
+      await publish('queue', body);
+    await api('STREAM.PURGE.QUEUE', { seq: 2 });
+    const page = await pageOf('prefix');
+    const args = { stream: keyOf('QUEUE'), from: 1, to: 5, filter: '', text: 'needle', matchCase: false, wanted: 9 };
+    const steps: SearchStep[] = [];
+    for (let from: Count = 1; from <= 5; from = steps.at(-1)?.next ?? from)
+      steps.push(await ask(page, 'messageSearch', { ...args, from }));
+    const sum = (field: 'expired' | 'binary' | 'unopened') => steps.reduce((total, step) => total + step[field], 0);
+    expect(steps.flatMap(({ matches }) => matches)).toMatchObject([{ seq: 2, match: { found: 'Needle' } }]);
+    expect([sum('expired'), sum('binary'), sum('unopened')]).toEqual([1, 1, 1]);
+    expect(await ask(page, 'messageSearch', { ...args, to: 6 })).toMatchObject({ isReplaced: true, next: 1 });
+    expect(await askAccount('$JS.API.STREAM.INFO.QUEUE')).toMatchObject({ state: { messages: 4, consumer_count: 0 } });
+  });
+
+  it.runIf(isAtLeast(line, 2, 11))('a mirror that responds in place of its upstream hides no message', async () => {
+    const mirror = { name: 'DIRECT', filter_subject: 'DIRECT.ten.*' };
+    await api('STREAM.CREATE.TENS', { name: 'TENS', mirror, mirror_direct: true, num_replicas: 3 });
+    await waitUntilInSync('TENS', 3, 12);
+    const mirrorResponds = async () => {
+      const { headers } = await app().request('$JS.API.DIRECT.GET.DIRECT', JSON.stringify({ seq: 10 }));
+      return headers?.get('Nats-Stream') === 'TENS';
+    };
+    await waitFor(mirrorResponds, { what: 'a response from the mirror' });
+    const page = await pageOf('prefix');
+    const listed = async (filter: string) =>
+      (await ask(page, 'messagePage', { ...everything('DIRECT'), filter, limit: 3 })).messages.map(({ seq }) => seq);
+    const search = { stream: keyOf('DIRECT'), from: 1, to: 10, filter: '', text: '1', matchCase: true, wanted: 1 };
+    // The servers choose between the stream and its mirror at random.
+    for (let round = 0; round < 10; round += 1) {
+      expect([await listed(''), await listed('DIRECT.other.3')]).toEqual([[1, 2, 3], [3]]);
+      expect((await ask(page, 'messageSearch', search)).matches).toMatchObject([{ seq: 1 }]);
+    }
+  });
+});

@@ -1,0 +1,97 @@
+import {
+  branchOf,
+  searchSubjects,
+  sortBranch,
+  subjectList,
+  type SubjectList,
+} from '../../domain/messages/reading/subject-list';
+import { maxSubjects, type SubjectsRequest, type SubjectsResult } from '../../domain/messages/reading/subjects';
+import { streamPlace, type StreamAddress } from '../../domain/base/ids';
+import type { LocalMs } from '../../domain/base/time';
+import { isSubject } from '../../domain/base/subjects';
+import { err, ok } from '../../lib/result';
+import { subjectsReply } from '../../wire/ops/stream-content';
+import type { AccountConnections } from '../account-connections';
+import type { PipelineDeps } from '../deps';
+import { requestStreamInfo, type Queried } from '../account/api-request';
+
+/**
+ * A page of 100,000 subjects is about 4 MB, and the server rebuilds the list for each page (ms).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_api.go#L435
+ */
+const pageDeadline = 20_000;
+/** Lists to cache: the current one and the previous one. */
+const maxCachedLists = 2;
+/** Maximum rows per response. */
+const maxRows = 1000;
+
+/** The subjects read so far for a filter. */
+interface CachedSubjects {
+  readonly list: SubjectList;
+  readonly total: number;
+  /** Offset of the next page. */
+  readonly next: number;
+  /** When the first page was read. */
+  readonly asOf: LocalMs;
+}
+
+const cache = new WeakMap<AccountConnections, Map<string, CachedSubjects>>();
+
+/** Returns one part of the subject tree. The full list, which may be long, stays in the engine. */
+export async function subjects(
+  deps: PipelineDeps,
+  request: SubjectsRequest,
+  signal: AbortSignal,
+): Queried<SubjectsResult> {
+  const { stream, filter, under, search, sort, offset, limit, notBefore, wanted } = request;
+  if (!isSubject(filter)) return err({ kind: 'unsendable' });
+  const lists = cache.get(deps.senders) ?? new Map<string, CachedSubjects>();
+  cache.set(deps.senders, lists);
+  const key = `${stream}\n${filter}`;
+  const last = lists.get(key);
+  const known = last !== undefined && last.asOf >= notBefore ? last : null;
+  const read = await readMore(deps, streamPlace(stream), filter, known, Math.min(wanted, maxSubjects), signal);
+  if (!read.ok) return read;
+  lists.delete(key);
+  lists.set(key, read.value);
+  for (const old of [...lists.keys()].slice(0, -maxCachedLists)) lists.delete(old);
+  const { list, total, asOf } = read.value;
+  const branch = sortBranch(search === '' ? branchOf(list, under) : searchSubjects(list, under, search), sort);
+  return ok({
+    rows: branch.rows.slice(offset, offset + Math.min(limit, maxRows)),
+    count: branch.rows.length,
+    subjects: branch.subjects,
+    messages: branch.messages,
+    total,
+    read: list.subjects.length,
+    asOf,
+  });
+}
+
+/** Reads more pages until there are `wanted` subjects. */
+async function readMore(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  filter: string,
+  known: CachedSubjects | null,
+  wanted: number,
+  signal: AbortSignal,
+): Queried<CachedSubjects> {
+  if (known !== null && (known.list.subjects.length >= wanted || known.next >= known.total)) return ok(known);
+  // Subjects may come and go between pages, so count each only once.
+  const entries = new Map(known?.list.subjects.map((subject, index) => [subject, known.list.counts[index] ?? 0]));
+  const asOf = known?.asOf ?? deps.clock.now();
+  let next = known?.next ?? 0;
+  for (;;) {
+    if (signal.aborted) return err({ kind: 'aborted' });
+    const body = JSON.stringify({ subjects_filter: filter, ...(next === 0 ? {} : { offset: next }) });
+    const answer = await requestStreamInfo(deps, place, subjectsReply, body, pageDeadline);
+    if (!answer.ok) return answer;
+    const { subjects: page, total } = answer.value;
+    for (const [subject, count] of page) entries.set(subject, count);
+    next += page.length;
+    const isWhole = page.length === 0 || next >= total;
+    if (isWhole) return ok({ list: subjectList([...entries]), total: entries.size, next, asOf });
+    if (entries.size >= wanted) return ok({ list: subjectList([...entries]), total, next, asOf });
+  }
+}

@@ -1,0 +1,23 @@
+import type { ActingTenant } from '../actions/commands/command';
+import type { FileSink } from '../base/files';
+import type { StreamKey } from '../base/ids';
+
+/** The page that sends a query. The jobs that it starts belong to it. */
+export interface QueryingPage {
+  /** Aborted when the page is gone. */
+  readonly closed: AbortSignal;
+  /** The service that runs the engine for all pages. `null`: the engine runs in this page's own worker. */
+  readonly service: {
+    /** The name under which the service has admitted the page. */
+    readonly person: string;
+    readonly tenant?: ActingTenant;
+    readonly openDownload: (source: DownloadSource) => FileSink;
+  } | null;
+}
+
+/** What a download holds. */
+export interface DownloadSource {
+  readonly stream: StreamKey;
+  /** Of an object. `null`: it is a backup of the stream. */
+  readonly entry: string | null;
+}

@@ -1,0 +1,146 @@
+import { count, type Count } from '../base/count';
+import type { ByteParser } from './byte-feeder';
+import { readTarHeader, tarBlock, tarPadding, type TarHeader } from './tar';
+
+/** The backup format: messages from 2.15 on, a tar of the store's files before. */
+export type ArchiveFormat = 'messages' | 'files';
+
+/** What a backup contains, according to its own data. */
+export interface ArchiveContents {
+  readonly format: ArchiveFormat;
+  /** Counted while reading; `null` for the `files` format. */
+  readonly messages: { readonly count: number; readonly firstSeq: Count; readonly lastSeq: Count } | null;
+  readonly consumers: number;
+}
+
+export type ArchiveFault =
+  /** Not a stream backup, or in an unknown format. */
+  | 'notArchive'
+  | 'truncated'
+  /** A checksum is wrong, or the contents are malformed. */
+  | 'damaged'
+  /** The archive says that the server could not read the stream (`errors.txt`, before 2.15). */
+  | 'serverFailed';
+
+/** Updated while the archive is read. */
+export interface ArchiveProgress {
+  format: ArchiveFormat | null;
+  messages: number;
+  firstSeq: Count;
+  lastSeq: Count;
+  consumers: number;
+  /** The archive is complete, unless more data follows. */
+  ended: boolean;
+}
+
+export const initialArchiveProgress: ArchiveProgress = {
+  ...{ format: null, messages: 0, firstSeq: 0, lastSeq: 0, consumers: 0, ended: false },
+};
+
+/** Precedes the entries of a 2.15 archive (server/archive). */
+const magic = 'NATSARC1';
+/** Longer names are invalid (server/archive). */
+const maxNameLength = 1024 * 1024;
+/** Offset of the tar magic. */
+const tarMagicAt = 257;
+
+/**
+ * Parses a backup's decompressed data. Returns only on a fault: after a complete archive it keeps waiting, and further
+ * data is a fault.
+ */
+export function* readArchive(progress: ArchiveProgress): ByteParser<ArchiveFault> {
+  const first = text(yield { kind: 'take', bytes: magic.length });
+  if (first === magic) {
+    progress.format = 'messages';
+    return yield* readMessages(progress);
+  }
+  const rest = yield { kind: 'take', bytes: tarBlock - magic.length };
+  if (text(rest.subarray(tarMagicAt - magic.length, tarMagicAt - magic.length + 5)) !== 'ustar') return 'notArchive';
+  const head = new Uint8Array(tarBlock);
+  head.set(new TextEncoder().encode(first));
+  head.set(rest, magic.length);
+  progress.format = 'files';
+  return yield* readFiles(progress, readTarHeader(head));
+}
+
+/** Reads `state.json`, the consumers, each message, and a final all-zero entry (server/stream_backup.go, 2.15). */
+function* readMessages(progress: ArchiveProgress): ByteParser<ArchiveFault> {
+  for (;;) {
+    const nameLength = approximate(yield { kind: 'varint' });
+    const time = approximate(yield { kind: 'varint' });
+    const sequence = exact(yield { kind: 'varint' });
+    const headerSize = approximate(yield { kind: 'varint' });
+    const payloadSize = approximate(yield { kind: 'varint' });
+    const size = headerSize + payloadSize;
+    if (nameLength > maxNameLength || !Number.isSafeInteger(size)) return 'damaged';
+    if (nameLength === 0 && time === 0 && sequence === 0 && size === 0) break;
+    if (sequence !== 0) {
+      yield { kind: 'skip', bytes: nameLength };
+      if (progress.messages > 0 && sequence <= progress.lastSeq) return 'damaged';
+      if (progress.messages === 0) progress.firstSeq = sequence;
+      progress.lastSeq = sequence;
+      progress.messages += 1;
+    } else if (text(yield { kind: 'take', bytes: nameLength }).startsWith('consumers/')) progress.consumers += 1;
+    yield { kind: 'skip', bytes: size };
+  }
+  progress.ended = true;
+  yield { kind: 'take', bytes: 1 };
+  return 'damaged';
+}
+
+/**
+ * The path of a consumer's metadata file (server/filestore.go, 2.10).
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/filestore.go#L324
+ */
+const consumerFile = /^obs[/\\][^/\\]+[/\\]meta\.inf$/;
+/**
+ * What a server writes instead of the remaining files when it cannot read the stream.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/filestore.go#L12160
+ */
+const errorFile = 'errors.txt';
+/** Maximum size of the extended entry that precedes a file whose name does not fit the tar header. */
+const maxExtendedRecordBytes = 64 * 1024;
+
+function* readFiles(progress: ArchiveProgress, first: TarHeader | null): ByteParser<ArchiveFault> {
+  let longName: string | null = null;
+  let isDescribed = false;
+  let head = first;
+  for (;;) {
+    if (head === null) return 'damaged';
+    if (head.kind === 'end') break;
+    const size = head.size + tarPadding(head.size);
+    if (head.kind === 'extended' && head.size <= maxExtendedRecordBytes) {
+      const records = text((yield { kind: 'take', bytes: size }).subarray(0, head.size));
+      longName = /^\d+ path=(.*)$/m.exec(records)?.[1] ?? longName;
+    } else {
+      const name = longName ?? head.name;
+      longName = null;
+      if (name === errorFile) return 'serverFailed';
+      if (name === 'meta.inf') isDescribed = true;
+      if (consumerFile.test(name)) progress.consumers += 1;
+      yield { kind: 'skip', bytes: size };
+    }
+    head = readTarHeader(yield { kind: 'take', bytes: tarBlock });
+  }
+  if (!isDescribed) return 'notArchive';
+  progress.ended = true;
+  while ((yield { kind: 'take', bytes: tarBlock }).every((byte) => byte === 0));
+  return 'damaged';
+}
+
+function text(bytes: Uint8Array): string {
+  return new TextDecoder('latin1').decode(bytes);
+}
+
+/** Rounds values beyond 2^53. */
+function approximate(varint: Uint8Array): number {
+  let value = 0;
+  for (let at = varint.length - 1; at >= 0; at -= 1) value = value * 128 + ((varint[at] ?? 0) & 0x7f);
+  return value;
+}
+
+function exact(varint: Uint8Array): Count {
+  const value = approximate(varint);
+  if (Number.isSafeInteger(value)) return value;
+  return count(varint.reduceRight((sum, byte) => sum * 128n + BigInt(byte & 0x7f), 0n));
+}

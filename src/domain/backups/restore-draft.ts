@@ -1,0 +1,89 @@
+import type { Command } from '../actions/commands/command';
+import type { AccountId, DomainName } from '../base/ids';
+import { compareVersions, type Version } from '../base/version';
+import { jsonText } from '../config/schema/json-text';
+import { readStreamConfig, streamRequest } from '../config/stream/wire';
+import type { BackupFacts } from './backup';
+
+/** The settings that can be changed when restoring a stream. */
+export interface RestoreDraft {
+  readonly name: string;
+  /**
+   * For a renamed stream: keep the backup's subjects, or use just the new name so that it can coexist with the
+   * original.
+   */
+  readonly subjects: 'kept' | 'own';
+  readonly replicas: number;
+  readonly keepsPlacement: boolean;
+}
+
+export type RestoreCommand = Extract<Command, { kind: 'streamRestore' }>;
+
+/** Starts from the backup's settings, or from those of the previous attempt. */
+export function restoreDraftOf({ config }: BackupFacts, before: RestoreCommand | null = null): RestoreDraft {
+  const draft = {
+    name: config.name,
+    subjects: 'kept',
+    replicas: Number(config.replicas),
+    keepsPlacement: true,
+  } as const;
+  if (before === null) return draft;
+  const { name, subjects, replicas, placement } = readStreamConfig(parsed(before.config)).config;
+  const isOwn = name !== config.name && subjects.length === 1 && subjects[0] === name;
+  return {
+    ...{ name, subjects: isOwn ? 'own' : 'kept', replicas: Number(replicas) },
+    keepsPlacement: placement !== null || config.placement === null,
+  };
+}
+
+/** Whether this is the backup that the restore used. The state includes the times of the first and last message. */
+export function isBackupOf({ config, state }: BackupFacts, { original, state: before }: RestoreCommand): boolean {
+  return config.name === original && state === before;
+}
+
+const parsed = (text: string): unknown => JSON.parse(text);
+
+/**
+ * Before 2.15 a backup consists of store files whose checksums are keyed by the stream name, so servers reject another
+ * name.
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/filestore.go#L486
+ */
+export function mayRename({ format }: Pick<BackupFacts, 'format'>): boolean {
+  return format === 'messages';
+}
+
+/** From this version on, servers write backups as messages and read both formats. */
+const messagesSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
+
+/** Whether the backup is too new for the servers. `lowest` is `null` if their version is unknown. */
+export function isTooNew({ format }: Pick<BackupFacts, 'format'>, lowest: Version | null): boolean {
+  return format === 'messages' && lowest !== null && compareVersions(lowest, messagesSince) < 0;
+}
+
+/** Whether the servers verify each message as they send it, which makes a prior check unnecessary. */
+export function checksWhileSending(lowest: Version | null): boolean {
+  return lowest !== null && compareVersions(lowest, messagesSince) >= 0;
+}
+
+/** Before 2.15 only file-based streams can be backed up. */
+export function isBackupUnsupported(storage: string | null, lowest: Version | null): boolean {
+  return storage === 'memory' && lowest !== null && compareVersions(lowest, messagesSince) < 0;
+}
+
+export function restoreCommand(
+  facts: BackupFacts,
+  draft: RestoreDraft,
+  place: { readonly account: AccountId; readonly domain: DomainName },
+): Extract<Command, { kind: 'streamRestore' }> {
+  const { config, unknown, state, holding } = facts;
+  const isOther = draft.name !== config.name;
+  const changed = {
+    ...config,
+    name: draft.name,
+    replicas: draft.replicas,
+    placement: draft.keepsPlacement ? config.placement : null,
+    subjects: isOther && draft.subjects === 'own' && config.mirror === null ? [draft.name] : config.subjects,
+  };
+  const text = jsonText(streamRequest(changed, unknown));
+  return { ...place, kind: 'streamRestore', config: text, original: config.name, state, holding };
+}

@@ -1,0 +1,70 @@
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { AccountId } from '../../domain/base/ids';
+import type { OpError } from '../../domain/session/access/errors';
+import { noLeader } from '../../state/account/use-account-query';
+import { useClusterKey } from '../../state/use-page-search';
+import { formatBytes } from '../../text/format';
+import { literal } from '../../text/literal';
+import { paths } from '../../text/paths';
+import { Button, ButtonLink } from '../../ui/button';
+import { Notice } from '../../ui/notice';
+import { useTranslation, type Translate } from '../../ui/translate';
+import { describeOverBudget, describeServiceRefusal } from '../../widgets/service-refusal';
+import { AccountSignIn } from '../access/account-sign-in';
+import { isAccessFailure } from '../blocked';
+
+interface AccountQueryErrorNoticeProps {
+  readonly problem: AccountQueryFailure | OpError;
+  readonly account: AccountId;
+  readonly onRetry?: () => void;
+  /** Goes on after a sign-in. Defaults to `onRetry`. */
+  readonly onConnected?: () => void;
+}
+
+/** Shows why an account query failed and what to do next. */
+export function AccountQueryErrorNotice({
+  problem,
+  account,
+  onRetry,
+  onConnected = onRetry,
+}: AccountQueryErrorNoticeProps) {
+  const { t } = useTranslation();
+  const cluster = useClusterKey();
+  const isAccess = isAccessFailure(problem);
+  const isGone = 'kind' in problem && problem.kind === 'refused' && problem.code === streamNotFound;
+  return (
+    <Notice
+      tone={isAccess ? 'warn' : 'unknown'}
+      title={describeQueryError(t, problem)}
+      actions={
+        <>
+          {isAccess && <AccountSignIn account={account} onConnected={onConnected} />}
+          {isGone && <ButtonLink href={paths.streams(cluster)}>{t('streams:all')}</ButtonLink>}
+          {onRetry !== undefined && !isAccess && <Button onClick={onRetry}>{t('ui:retry')}</Button>}
+        </>
+      }
+    >
+      {'kind' in problem && problem.kind === 'refused' && <p>{literal(problem.description)}</p>}
+    </Notice>
+  );
+}
+
+/**
+ * `JSStreamNotFoundErr`
+ * https://github.com/nats-io/nats-server/blob/v2.14.5/server/jetstream_errors_generated.go#L597
+ */
+const streamNotFound = 10059;
+
+/** Returns one sentence, without the server's own message. */
+function describeQueryError(t: Translate, problem: AccountQueryFailure | OpError): string {
+  if ('code' in problem && !('kind' in problem))
+    return describeServiceRefusal(t, problem) ?? t('messages:problem.disconnected');
+  if (problem.kind === 'tooLarge') return t('messages:problem.tooLarge', { limit: formatBytes(problem.limitBytes) });
+  if (problem.kind === 'overBudget') return describeOverBudget(t, problem);
+  if (problem.kind !== 'refused') return t(`messages:problem.${problem.kind}`);
+  if (problem.code === streamNotFound) return t('messages:problem.gone');
+  if (problem.code === noLeader) return t('messages:problem.noLeader');
+  return problem.code === null
+    ? t('messages:problem.refusedPlain')
+    : t('messages:problem.refused', { code: String(problem.code) });
+}

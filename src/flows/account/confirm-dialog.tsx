@@ -1,0 +1,80 @@
+import { useState, type ReactNode } from 'react';
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { OpError } from '../../domain/session/access/errors';
+import type { Result } from '../../lib/result';
+import type { HostQuestion } from '../../state/frame';
+import { Button } from '../../ui/button';
+import { Dialog } from '../../ui/dialog';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { GuardedButton } from '../guard/guarded-button';
+import { describeQueryFailure } from './failure-text';
+import { useTypedName } from '../use-typed-name';
+
+export interface ConfirmDialogProps {
+  readonly title: string;
+  /** Explains the consequences. */
+  readonly body: string;
+  readonly warning?: ReactNode;
+  readonly confirm: string;
+  /** The name to type, if the operation purges messages. */
+  readonly toType: string | null;
+  readonly question: () => HostQuestion;
+  /** Runs once per click. The dialog stays open on failure. */
+  readonly onConfirm: () => Promise<Result<unknown, AccountQueryFailure | OpError>>;
+  readonly onClose: () => void;
+}
+
+/** Confirms an irreversible operation. */
+export function ConfirmDialog({
+  title,
+  body,
+  warning,
+  confirm,
+  toType,
+  question,
+  onConfirm,
+  onClose,
+}: ConfirmDialogProps) {
+  const { t } = useTranslation();
+  const typed = useTypedName(toType ?? '');
+  const [busy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
+  const run = async () => {
+    setBusy(true);
+    setProblem(null);
+    const answer = await onConfirm();
+    setBusy(false);
+    if (answer.ok) onClose();
+    else setProblem(answer.error);
+  };
+  return (
+    <Dialog
+      title={title}
+      closeLabel={t('buckets:close')}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onClick={onClose}>{t('buckets:cancel')}</Button>
+          <GuardedButton
+            look="danger"
+            disabled={busy}
+            refused={typed.refused}
+            question={question}
+            isDestructive
+            onConfirm={() => void run()}
+          >
+            {confirm}
+          </GuardedButton>
+        </>
+      }
+    >
+      <div className="flex flex-col gap-3">
+        {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
+        <p className="text-text-2">{body}</p>
+        {warning}
+        {toType !== null && typed.field}
+      </div>
+    </Dialog>
+  );
+}

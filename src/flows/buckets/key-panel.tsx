@@ -1,0 +1,189 @@
+import { subjectOfKey } from '../../domain/base/bucket-names';
+import { MessageBody } from '../messages/protobuf/message-body';
+import type { HeaderFields } from '../../domain/messages/bodies/body-start';
+import { useState } from 'react';
+import * as v from 'valibot';
+import { previewOf } from '../../domain/messages/bodies/preview';
+import { isKey, type KeyEntry } from '../../domain/buckets/buckets';
+import type { Count } from '../../domain/base/count';
+import { type StreamKey, streamPlace } from '../../domain/base/ids';
+import { invalidateAccountQuery, useAccountQuery } from '../../state/account/use-account-query';
+import { useMay, useMayRemove } from '../../state/sign-in/use-person';
+import { useKeptState } from '../../state/stored/kept-input';
+import { formatBytes, formatCount } from '../../text/format';
+import { formatExact, formatMoment } from '../../text/locale';
+import { Button } from '../../ui/button';
+import { EmptyState } from '../../ui/empty-state';
+import { KeyValues } from '../../ui/key-values';
+import { Panel } from '../../ui/panel';
+import { saveFile } from '../../ui/save-file';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+import { useThrottled } from '../../ui/use-throttled';
+import { BodyView } from '../../widgets/messages/body-view';
+import { PreviewText } from '../../widgets/messages/preview-text';
+import { Name } from '../../widgets/name';
+import { describeQueryFailure } from '../account/failure-text';
+import { KeyRemoveDialog } from './key-remove-dialog';
+import { KeyWriteDialog } from './key-write-dialog';
+
+export interface KeyPanelProps {
+  readonly stream: StreamKey;
+  readonly name: string;
+  /** The latest revision seen by the watch; a change triggers a refetch. `null` if unknown. */
+  readonly revision: Count | null;
+  readonly isConnected: boolean;
+}
+
+/** In ms. A key may change a thousand times a second. */
+const refetchThrottleMs = 2000;
+
+/** Shows a key's value, history and actions. */
+export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps) {
+  const { t } = useTranslation();
+  const [isWriting, setWriting] = useKeptState(`write key\n${stream}\n${name}`, v.boolean(), () => false);
+  const mayWrite = useMay('query:keyWrite');
+  const mayPurge = useMayRemove();
+  const [removal, setRemoval] = useState<'delete' | 'purge' | null>(null);
+  // The watched revision is part of the query, so a change refetches. It is throttled because each fetch creates a
+  // consumer.
+  const seen = useThrottled(revision === null ? '' : String(revision), refetchThrottleMs);
+  const answer = useAccountQuery('keyHistory', { stream, key: name, seen }, { enabled: isConnected });
+  const entries = answer?.ok === true ? answer.value : null;
+  const newest = entries?.[0];
+  const keyExists = newest !== undefined && newest.operation === 'put';
+  const close = () => {
+    setWriting(false);
+    setRemoval(null);
+    // For a key outside the watch pattern, nothing else signals the write.
+    invalidateAccountQuery('keyHistory');
+  };
+  const unread = t(answer === null && isConnected ? 'buckets:keys.valueReading' : 'buckets:keys.valueUnknown');
+  const refused = !isConnected ? t('client:connection.refused') : entries === null ? unread : undefined;
+  return (
+    <div className="flex min-w-0 flex-col gap-4">
+      <Panel title={<Name text={name} className="type-mono" />}>
+        <div
+          className="flex flex-col gap-3"
+          data-testid="key-value"
+          data-revision={newest === undefined ? '' : String(newest.revision)}
+        >
+          {answer === null && <ValuePlaceholder isConnected={isConnected} />}
+          {answer?.ok === false && (
+            <p role="alert" className="text-warn-ink">
+              {isKey(name) ? describeQueryFailure(t, answer.error) : t('buckets:keys.unaddressable')}
+            </p>
+          )}
+          {answer?.ok === true && !keyExists && <p className="text-text-2">{t('buckets:keys.gone')}</p>}
+          {keyExists && (
+            <>
+              <KeyValues
+                items={[
+                  { label: t('buckets:keys.revision'), value: formatCount(newest.revision) },
+                  { label: t('buckets:keys.size'), value: formatBytes(newest.size) },
+                  { label: t('buckets:keys.changed'), value: formatExact(newest.at) },
+                ]}
+              />
+              <div data-testid="key-body">
+                <Value stream={stream} name={name} entry={newest} />
+              </div>
+            </>
+          )}
+          <div className="flex flex-wrap gap-2">
+            {mayWrite && (
+              <Button refused={refused} onClick={() => setWriting(true)}>
+                {t('buckets:keys.edit')}
+              </Button>
+            )}
+            {keyExists && (
+              <Button onClick={() => saveFile(new Blob([new Uint8Array(newest.value)]), name)}>
+                {t('client:body.save')}
+              </Button>
+            )}
+            {newest !== undefined && isConnected && mayWrite && (
+              <>
+                {keyExists && <Button onClick={() => setRemoval('delete')}>{t('buckets:keys.delete')}</Button>}
+                {mayPurge && <Button onClick={() => setRemoval('purge')}>{t('buckets:keys.purge')}</Button>}
+              </>
+            )}
+          </div>
+        </div>
+      </Panel>
+      <Panel title={t('buckets:keys.history')} meta={formatCount(entries?.length ?? null)} padding="none">
+        {entries === null ? (
+          <EmptyState title={t('buckets:keys.historyUnknown')} />
+        ) : (
+          <History stream={stream} name={name} entries={entries} />
+        )}
+      </Panel>
+      {isWriting && mayWrite && (
+        <KeyWriteDialog
+          stream={stream}
+          name={name}
+          current={keyExists ? newest.value : null}
+          revision={newest?.revision ?? 0}
+          onClose={close}
+        />
+      )}
+      {removal !== null && newest !== undefined && (
+        <KeyRemoveDialog stream={stream} name={name} kind={removal} revision={newest.revision} onClose={close} />
+      )}
+    </div>
+  );
+}
+
+/** Shows a skeleton only while a request is in flight. */
+function ValuePlaceholder({ isConnected }: { readonly isConnected: boolean }) {
+  const { t } = useTranslation();
+  return isConnected ? (
+    <Skeleton label={t('model:loading')} lines={3} />
+  ) : (
+    <p className="text-text-2">{t('buckets:keys.valueUnknown')}</p>
+  );
+}
+
+type KeyPlace = Pick<KeyPanelProps, 'stream' | 'name'>;
+
+const noHeaders: HeaderFields = [];
+
+function Value({ stream, name, entry: { value } }: KeyPlace & { readonly entry: KeyEntry }) {
+  if (value.byteLength === 0) return <PreviewText preview={previewOf(value)} />;
+  const place = streamPlace(stream);
+  return (
+    <MessageBody account={place.account} subject={subjectOfKey(place.name, name)} headers={noHeaders} body={value} />
+  );
+}
+
+function History({ entries, ...place }: KeyPlace & { readonly entries: readonly KeyEntry[] }) {
+  const { t } = useTranslation();
+  if (entries.length === 0) return <EmptyState title={t('buckets:keys.historyNone')} />;
+  return (
+    <ul>
+      {entries.map((entry) => (
+        <li key={String(entry.revision)} data-testid="key-revision" className="border-b border-line last:border-b-0">
+          <details className="px-3 py-1.5">
+            <summary>
+              <span className="inline-flex flex-wrap gap-x-3">
+                <span className="type-strong">{formatCount(entry.revision)}</span>
+                <span className={entry.operation === 'put' ? 'text-text-2' : 'text-warn-ink'}>
+                  {t(`buckets:keys.operation.${entry.operation}`)}
+                </span>
+                <span className="text-text-3" title={formatExact(entry.at)}>
+                  {formatMoment(entry.at)}
+                </span>
+                <span className="text-text-3">{formatBytes(entry.size)}</span>
+              </span>
+            </summary>
+            <div className="pt-1.5">
+              {entry.isOmitted ? (
+                <p className="text-text-2">{t('buckets:keys.valueOmitted', { sequence: String(entry.revision) })}</p>
+              ) : (
+                <Value {...place} entry={entry} />
+              )}
+            </div>
+          </details>
+        </li>
+      ))}
+    </ul>
+  );
+}

@@ -1,0 +1,38 @@
+import type { Count } from '../../domain/base/count';
+import type { StreamKey } from '../../domain/base/ids';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
+import { fullName } from '../../text/name-label';
+import { useTranslation } from '../../ui/translate';
+import { AckAllNotice } from '../ack-all-notice';
+import { named, useQuestion } from '../guard/questions';
+import { ConfirmDialog } from '../account/confirm-dialog';
+
+export interface KeyRemoveDialogProps {
+  readonly stream: StreamKey;
+  readonly name: string;
+  readonly kind: 'delete' | 'purge';
+  /** The revision that the user saw. Any other revision is not removed. */
+  readonly revision: Count;
+  readonly onClose: () => void;
+}
+
+/** Deletes a key, or purges it with its history. */
+export function KeyRemoveDialog({ stream, name, kind, revision, onClose }: KeyRemoveDialogProps) {
+  const { t } = useTranslation();
+  const ask = useRunAccountQuery();
+  const question = useQuestion({ bucket: stream });
+  return (
+    <ConfirmDialog
+      title={t(`buckets:keys.${kind}Title`, { key: fullName(name) })}
+      body={t(`buckets:keys.${kind}Body`)}
+      warning={<AckAllNotice stream={stream} />}
+      confirm={t(`buckets:keys.${kind}Do`)}
+      toType={kind === 'purge' ? name : null}
+      question={() =>
+        question(kind === 'purge' ? 'keyPurge' : 'keyDelete', `guard:keyWrite.${kind}`, { name: named(name) })
+      }
+      onConfirm={() => ask('keyWrite', { stream, key: name, write: { kind, revision } })}
+      onClose={onClose}
+    />
+  );
+}

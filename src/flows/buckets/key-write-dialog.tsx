@@ -1,0 +1,156 @@
+import { useEncoded, EditAsJson, EncodingField } from '../messages/protobuf/encoding-field';
+import { subjectOfKey } from '../../domain/base/bucket-names';
+import { useId, useState } from 'react';
+import * as v from 'valibot';
+import { textOf } from '../../domain/messages/bodies/utf8';
+import { bodyOf, lacksContent } from '../../domain/publishing/body-file';
+import { isKey, isPortableKey } from '../../domain/buckets/buckets';
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import { count, type Count } from '../../domain/base/count';
+import { type StreamKey, streamPlace } from '../../domain/base/ids';
+import type { OpError } from '../../domain/session/access/errors';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
+import { useKeptState } from '../../state/stored/kept-input';
+import { Button } from '../../ui/button';
+import { Dialog } from '../../ui/dialog';
+import { TextArea, TextField } from '../../ui/field';
+import { KeyValues } from '../../ui/key-values';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { Name } from '../../widgets/name';
+import { GuardedButton } from '../guard/guarded-button';
+import { named, useQuestion } from '../guard/questions';
+import { NewVersionNotice } from '../new-version-notice';
+import { BodyFileField } from '../publishing/body-file-field';
+import { describeQueryFailure } from '../account/failure-text';
+import { keptFile } from '../publishing/kept-file';
+
+/** Maximum bytes shown in the text field. More would freeze the page. */
+const maxTextBytes = 256 * 1024;
+
+/** `isTextMissing`: the current value cannot be shown as text. `expected`: the revision that the input is based on. */
+const keyInput = v.object({
+  key: v.string(),
+  value: v.string(),
+  isTextMissing: v.boolean(),
+  /** The Protobuf type that the value is JSON of. Empty: it is text. */
+  type: v.optional(v.string(), ''),
+  file: keptFile,
+  expected: v.string(),
+});
+
+export interface KeyWriteDialogProps {
+  readonly stream: StreamKey;
+  /** Empty if the user is to type the key. */
+  readonly name: string;
+  /** The current value; `null` if there is none. */
+  readonly current: Uint8Array | null;
+  /** The key's current revision; 0 if it does not exist. */
+  readonly revision: Count;
+  readonly onClose: () => void;
+}
+
+/** Writes a value. The input is kept if the write is rejected, since another client may have written first. */
+export function KeyWriteDialog({ stream, name, current, revision, onClose }: KeyWriteDialogProps) {
+  const { t } = useTranslation();
+  const form = useId();
+  const ask = useRunAccountQuery();
+  const question = useQuestion({ bucket: stream });
+  const [input, setInput] = useKeptState(`key value\n${stream}\n${name}`, keyInput, () => {
+    const text = current === null || current.length > maxTextBytes ? null : textOf(current);
+    const isTextMissing = current !== null && text === null;
+    return { key: name, value: text ?? '', isTextMissing, type: '', file: null, expected: String(revision) };
+  });
+  const change = (part: Partial<typeof input>) => setInput((before) => ({ ...before, ...part }));
+  const { key, value, isTextMissing, type, file, expected } = input;
+  const { account, name: streamName } = streamPlace(stream);
+  const origin = { account, subject: subjectOfKey(streamName, key), headers: [] };
+  const encoded = useEncoded(account, file === null ? type : '', value);
+  const [busy, setBusy] = useState(false);
+  const [problem, setProblem] = useState<AccountQueryFailure | OpError | null>(null);
+  const isNumber = /^\d{0,19}$/.test(expected.trim());
+  const fault = !isKey(key) ? t('buckets:keys.keyInvalid') : isNumber ? undefined : t('client:publish.numberInvalid');
+  const refused = lacksContent(file) ? t('client:file.lacking') : encoded?.ok === false ? encoded.error : fault;
+
+  const write = async () => {
+    if (busy) return;
+    setBusy(true);
+    setProblem(null);
+    const bytes = encoded?.ok ? encoded.value : bodyOf(value, file);
+    const wanted = expected.trim() === '' ? null : count(BigInt(expected.trim()));
+    const answer = await ask('keyWrite', { stream, key, write: { kind: 'put', value: bytes, revision: wanted } });
+    setBusy(false);
+    if (answer.ok) onClose();
+    else setProblem(answer.error);
+  };
+
+  return (
+    <Dialog
+      place="drawer"
+      title={t('buckets:keys.putTitle')}
+      closeLabel={t('buckets:close')}
+      onClose={onClose}
+      holdsText
+      actions={
+        <>
+          <Button onClick={onClose}>{t('buckets:cancel')}</Button>
+          <GuardedButton
+            type="submit"
+            form={form}
+            look="primary"
+            refused={refused}
+            question={() => question('keyPut', 'guard:keyWrite.put', { name: named(key) })}
+            onConfirm={() => void write()}
+          >
+            {t(busy ? 'buckets:keys.writing' : 'buckets:keys.put')}
+          </GuardedButton>
+        </>
+      }
+    >
+      <form id={form} noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
+        <NewVersionNotice />
+        {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
+        {name === '' ? (
+          <TextField
+            label={t('buckets:keys.key')}
+            mono
+            value={key}
+            {...(isKey(key) && !isPortableKey(key) ? { hint: t('buckets:keys.notPortable') } : {})}
+            error={key === '' || isKey(key) ? undefined : t('buckets:keys.keyInvalid')}
+            onChange={(event) => change({ key: event.target.value })}
+          />
+        ) : (
+          <KeyValues items={[{ label: t('buckets:keys.key'), value: <Name text={name} className="type-mono" /> }]} />
+        )}
+        <TextArea
+          label={t('buckets:keys.text')}
+          mono
+          rows={8}
+          value={value}
+          disabled={file !== null}
+          {...(isTextMissing ? { hint: t('buckets:keys.notText') } : {})}
+          onChange={(event) => change({ value: event.target.value })}
+        />
+        {current !== null && type === '' && file === null && (
+          <EditAsJson
+            {...origin}
+            body={current}
+            onEdit={(chosen, json) => change({ type: chosen, value: json, isTextMissing: false })}
+          />
+        )}
+        {file === null && (
+          <EncodingField {...origin} type={type} encoded={encoded} onType={(chosen) => change({ type: chosen })} />
+        )}
+        <BodyFileField label={t('buckets:keys.file')} file={file} onFile={(chosen) => change({ file: chosen })} />
+        <TextField
+          label={t('buckets:keys.expected')}
+          inputMode="numeric"
+          hint={t('buckets:keys.expectedHint')}
+          value={expected}
+          error={isNumber ? undefined : t('client:publish.numberInvalid')}
+          onChange={(event) => change({ expected: event.target.value })}
+        />
+      </form>
+    </Dialog>
+  );
+}

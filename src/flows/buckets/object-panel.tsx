@@ -1,0 +1,92 @@
+import { useState } from 'react';
+import type { ObjectRow } from '../../domain/buckets/buckets';
+import type { StreamKey } from '../../domain/base/ids';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
+import { useJob } from '../../state/actions/use-job';
+import { useMay } from '../../state/sign-in/use-person';
+import { formatBytes, formatBytesParts, formatCount } from '../../text/format';
+import { literal, shorten } from '../../text/literal';
+import { fullName } from '../../text/name-label';
+import { Button } from '../../ui/button';
+import { KeyValues } from '../../ui/key-values';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+import { Name } from '../../widgets/name';
+import { named, useQuestion } from '../guard/questions';
+import { ConfirmDialog } from '../account/confirm-dialog';
+import { formatModified } from './modified-text';
+
+export interface ObjectPanelProps {
+  readonly stream: StreamKey;
+  readonly object: ObjectRow;
+  readonly canChange: boolean;
+}
+
+/** Shows an object's details and actions. */
+export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
+  const { t } = useTranslation();
+  const ask = useRunAccountQuery();
+  const download = useJob('download', stream);
+  const mayDelete = useMay('query:objectDelete');
+  const question = useQuestion({ bucket: stream });
+  const [isDeleting, setDeleting] = useState(false);
+  const { entry, name, misnamed, more, description, size, chunks, digest, modified, metadata, headers, link } = object;
+  const isBusy = download.view.state === 'running' || download.view.state === 'starting';
+  const pairs = [...Object.entries(metadata), ...headers];
+  return (
+    <Panel title={<Name text={name} />}>
+      <div className="flex flex-col gap-3" data-testid="object-panel">
+        <KeyValues
+          items={[
+            ...(description === ''
+              ? []
+              : [{ label: t('buckets:objects.description'), value: <Name text={description} /> }]),
+            { label: t('buckets:objects.size'), value: formatBytes(size), title: formatBytesParts(size).exact },
+            { label: t('buckets:objects.chunks'), value: formatCount(chunks) },
+            {
+              label: t('buckets:objects.digest'),
+              value: <span className="type-mono wrap-anywhere">{literal(digest)}</span>,
+            },
+            { label: t('buckets:objects.modified'), value: formatModified(modified) },
+            ...(misnamed
+              ? [{ label: t('buckets:objects.misnamedLabel'), value: t('buckets:objects.misnamedBody') }]
+              : []),
+            ...pairs.map(([label, value]) => ({
+              label: shorten(literal(label), 40),
+              isName: true,
+              value: <Name text={value} />,
+            })),
+          ]}
+        />
+        {more > 0 && <p className="text-text-2">{t('buckets:objects.more', { count: more })}</p>}
+        <div className="flex flex-wrap gap-2">
+          {link === null && (
+            <Button
+              refused={canChange ? undefined : t('client:connection.refused')}
+              disabled={isBusy}
+              onClick={() => download.start({ kind: 'download', args: { stream, entry, name } })}
+            >
+              {t('buckets:objects.download')}
+            </Button>
+          )}
+          {mayDelete && (
+            <Button refused={canChange ? undefined : t('client:connection.refused')} onClick={() => setDeleting(true)}>
+              {t('buckets:objects.delete')}
+            </Button>
+          )}
+        </div>
+      </div>
+      {isDeleting && (
+        <ConfirmDialog
+          title={t('buckets:objects.deleteTitle', { name: fullName(name) })}
+          body={t('buckets:objects.deleteBody')}
+          confirm={t('buckets:objects.deleteDo')}
+          toType={name}
+          question={() => question('objectDelete', 'guard:objectDelete', { name: named(name) })}
+          onConfirm={() => ask('objectDelete', { stream, entry })}
+          onClose={() => setDeleting(false)}
+        />
+      )}
+    </Panel>
+  );
+}

@@ -1,0 +1,109 @@
+import { useId, useState } from 'react';
+import * as v from 'valibot';
+import { maxDownloadBytes } from '../../domain/buckets/buckets';
+import type { StreamKey } from '../../domain/base/ids';
+import { useJob } from '../../state/actions/use-job';
+import { useMayRemove } from '../../state/sign-in/use-person';
+import { useKeptState } from '../../state/stored/kept-input';
+import { formatBytes } from '../../text/format';
+import { literal } from '../../text/literal';
+import { Button } from '../../ui/button';
+import { Dialog } from '../../ui/dialog';
+import { FileField, TextField } from '../../ui/field';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { GuardedButton } from '../guard/guarded-button';
+import { named, useQuestion } from '../guard/questions';
+import { NewVersionNotice } from '../new-version-notice';
+import { useTypedName } from '../use-typed-name';
+
+export interface UploadDialogProps {
+  readonly stream: StreamKey;
+  /** Names of existing objects. */
+  readonly known: readonly string[];
+  /** There may be other objects. */
+  readonly isPartial: boolean;
+  readonly onClose: () => void;
+}
+
+/** Uploads a file to an object store. The file is read chunk by chunk while it is sent. */
+export function UploadDialog({ stream, known, isPartial, onClose }: UploadDialogProps) {
+  const { t } = useTranslation();
+  const form = useId();
+  const upload = useJob('upload', stream);
+  const [file, setFile] = useState<File | null>(null);
+  const [name, setName] = useKeptState(`object name\n${stream}`, v.string(), () => '');
+  const [description, setDescription] = useKeptState(`object description\n${stream}`, v.string(), () => '');
+  const isReady = file !== null && name.trim() !== '';
+  const limit = formatBytes(maxDownloadBytes);
+  const question = useQuestion({ bucket: stream });
+  const isTaken = known.includes(name.trim());
+  const mayReplace = useMayRemove();
+  const typed = useTypedName(name.trim());
+  const replacing = !isTaken ? undefined : mayReplace ? typed.refused : t('removal:needsRight');
+  const start = () => {
+    if (!isReady || replacing !== undefined) return;
+    const replaces = mayReplace && (isTaken || isPartial) && ({ replaces: true } as const);
+    upload.start({ kind: 'upload', args: { stream, name: name.trim(), description, content: file, ...replaces } });
+    onClose();
+  };
+  return (
+    <Dialog
+      place="drawer"
+      title={t('buckets:objects.uploadTitle')}
+      closeLabel={t('buckets:close')}
+      onClose={onClose}
+      holdsText
+      actions={
+        <>
+          <Button onClick={onClose}>{t('buckets:cancel')}</Button>
+          <GuardedButton
+            type="submit"
+            form={form}
+            look="primary"
+            refused={isReady ? replacing : t('buckets:objects.incomplete')}
+            question={() => question('objectUpload', 'guard:upload', { name: named(name.trim()) })}
+            onConfirm={start}
+          >
+            {t('buckets:objects.uploadDo')}
+          </GuardedButton>
+        </>
+      }
+    >
+      <form id={form} noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
+        <NewVersionNotice />
+        <FileField
+          label={t('buckets:objects.file')}
+          hint={
+            file === null
+              ? t('buckets:objects.fileLimit', { limit })
+              : t('client:file.chosen', { name: literal(file.name), size: formatBytes(file.size) })
+          }
+          onFile={(chosen) => {
+            setFile(chosen);
+            // Default to the file name unless the user typed a name.
+            if (chosen !== null && (name === '' || name === file?.name)) setName(chosen.name);
+          }}
+        />
+        {file !== null && file.size > maxDownloadBytes && (
+          <Notice tone="warn" announce title={t('buckets:objects.beyondDownload')}>
+            {t('buckets:objects.beyondDownloadBody', { limit })}
+          </Notice>
+        )}
+        <TextField
+          label={t('buckets:objects.name')}
+          mono
+          value={name}
+          {...(isTaken ? { hint: t('buckets:objects.replaces') } : {})}
+          onChange={(event) => setName(event.target.value)}
+        />
+        <TextField
+          label={t('buckets:objects.description')}
+          value={description}
+          onChange={(event) => setDescription(event.target.value)}
+        />
+        {isTaken && mayReplace && typed.field}
+      </form>
+    </Dialog>
+  );
+}

@@ -1,0 +1,25 @@
+import type { MessageListItem } from '../../domain/messages/reading/messages';
+import { literalContent } from '../../text/literal';
+import { Chip } from '../../ui/chip';
+import { useTranslation } from '../../ui/translate';
+
+const oneLine = (text: string) => literalContent(text.replace(/\s+/g, ' '));
+
+/** What a search found, marked within the text around it. */
+export function MatchText({ match }: { readonly match: NonNullable<MessageListItem['match']> }) {
+  const { t } = useTranslation();
+  return (
+    <>
+      {match.isInHeaders === true && (
+        <span className="mr-2">
+          <Chip>{t('messages:find.header')}</Chip>
+        </span>
+      )}
+      <bdi className="type-mono text-text-2">
+        {oneLine(match.before)}
+        <mark className="bg-accent/20 font-semibold text-text underline">{oneLine(match.found)}</mark>
+        {oneLine(match.after)}
+      </bdi>
+    </>
+  );
+}

@@ -1,0 +1,44 @@
+import { RuleList } from './rule-list';
+import { SchemaFiles } from './schema-files';
+import { Notice } from '../../../ui/notice';
+import { Button } from '../../../ui/button';
+import { fullName } from '../../../text/name-label';
+import { Dialog } from '../../../ui/dialog';
+import { useSchemaChange } from './use-schema-change';
+import { useSchemas } from '../../../state/messages/use-schemas';
+import { useAccountNames } from '../../../state/account/use-account-names';
+import { useTranslation } from '../../../ui/translate';
+import type { TypeRule } from '../../../domain/messages/protobuf/schemas';
+import type { AccountId } from '../../../domain/base/ids';
+interface SchemasDialogProps {
+  readonly account: AccountId;
+  readonly rule: TypeRule | undefined;
+  readonly onClose: () => void;
+}
+
+/** The Protobuf schemas of an account: its files, and the rules that give its messages their types. */
+export function SchemasDialog({ account, rule, onClose }: SchemasDialogProps) {
+  const { t } = useTranslation();
+  const nameOf = useAccountNames();
+  const schemas = useSchemas(account);
+  const changes = useSchemaChange(account, schemas.stored);
+  return (
+    <Dialog
+      place="drawer"
+      title={t('protobuf:title', { account: fullName(nameOf(account)) })}
+      closeLabel={t('actions:close')}
+      onClose={onClose}
+      actions={<Button onClick={onClose}>{t('actions:close')}</Button>}
+    >
+      <div className="flex flex-col gap-5">
+        <p>{t('protobuf:kept')}</p>
+        {schemas.stored === null && !schemas.isLoading && <Notice tone="unknown" title={t('protobuf:unread')} />}
+        {changes.notice}
+        <SchemaFiles types={schemas.types} changes={changes} />
+        {(schemas.stored?.descriptors || schemas.rules.length > 0) && (
+          <RuleList schemas={schemas} changes={changes} proposed={rule} />
+        )}
+      </div>
+    </Dialog>
+  );
+}

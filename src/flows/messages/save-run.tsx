@@ -1,0 +1,79 @@
+import { useEffect, useEffectEvent } from 'react';
+import {
+  isCompleteFile,
+  maxSavedBytes,
+  removedBeforeSaving,
+  summaryLine,
+  type SavedSearch,
+} from '../../domain/messages/reading/message-lines';
+import type { LinesStep, RangeArgs } from '../../domain/messages/reading/message-search';
+import { streamPlace } from '../../domain/base/ids';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
+import { beginWork } from '../../state/actions/work-in-progress';
+import { formatBytes } from '../../text/format';
+import { Button } from '../../ui/button';
+import { saveFile } from '../../ui/save-file';
+import { useTranslation } from '../../ui/translate';
+import { RunStatus } from './run-status';
+import { useRangeRun } from './use-range-run';
+
+export interface SaveRequest {
+  readonly range: RangeArgs;
+  /** `null`: every message of the range. */
+  readonly search: SavedSearch | null;
+}
+
+/** Saves messages as JSON lines. A complete file is saved at once, an incomplete one only on request. */
+export function SaveRun({ range, search }: SaveRequest) {
+  const { t } = useTranslation();
+  const ask = useRunAccountQuery();
+  const { name } = streamPlace(range.stream);
+  // Each step's lines go into a Blob, which the browser may keep on disk.
+  const run = useRangeRun<LinesStep, Blob>(() => ({
+    range,
+    nothing: new Blob(),
+    step: (from, _, signal) => ask('messageLines', { ...range, from, only: search?.sequences ?? null }, signal),
+    merge: (file, { lines }) => new Blob([file, new Uint8Array(lines)]),
+    isFull: (file) => file.size >= maxSavedBytes,
+  }));
+  const selection = { ...range, stream: name, search };
+  const isComplete = isCompleteFile(selection, run.progress);
+  const isRunning = run.state === 'running';
+  const save = () => {
+    const parts = [
+      name,
+      range.from,
+      range.to,
+      ...(search === null ? [] : ['matches']),
+      ...(isComplete ? [] : ['incomplete']),
+    ];
+    saveFile(new Blob([run.found, summaryLine(selection, run.progress)]), `${parts.join('-')}.jsonl`);
+  };
+  const onComplete = useEffectEvent(save);
+  useEffect(() => {
+    if (isComplete) onComplete();
+  }, [isComplete]);
+  useEffect(() => (isRunning ? beginWork({ kind: 'download', name, account: null }) : undefined), [isRunning, name]);
+  const removed = removedBeforeSaving(selection, run.progress);
+  const phase = isRunning ? 'running' : isComplete ? 'complete' : 'incomplete';
+  return (
+    <RunStatus
+      testId="save-status"
+      range={range}
+      run={run}
+      title={t(`messages:save.${phase}`)}
+      notes={[]}
+      warnings={[
+        ...(run.state === 'full' ? [t('messages:save.full', { limit: formatBytes(maxSavedBytes) })] : []),
+        ...(removed > 0 ? [t('messages:run.expired', { count: removed })] : []),
+        ...(search?.isComplete === false ? [t('messages:save.partialSearch')] : []),
+      ]}
+    >
+      {!isRunning && (
+        <Button size="small" onClick={save}>
+          {t(isComplete ? 'messages:save.again' : 'messages:save.anyway')}
+        </Button>
+      )}
+    </RunStatus>
+  );
+}

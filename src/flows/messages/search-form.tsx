@@ -1,0 +1,128 @@
+import { useReplay } from './use-replay';
+import { useState } from 'react';
+import { maxSearchTextLength, rangeCost, type RangeArgs } from '../../domain/messages/reading/message-search';
+import type { SequenceRange, StreamFacts } from '../../domain/messages/reading/messages';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { formatBytes, formatCount } from '../../text/format';
+import { Button } from '../../ui/button';
+import { CheckField } from '../../ui/choice-field';
+import { TextField } from '../../ui/field';
+import { Message } from '../../ui/message';
+import { useTranslation, type Translate } from '../../ui/translate';
+import { Age } from '../../widgets/age';
+import { AccountQueryErrorNotice } from '../account/account-query-error';
+import type { RangeSide } from './position';
+import type { SaveRequest } from './save-run';
+import type { SearchRequest } from './search-run';
+import type { PageLoadError } from './use-paged';
+import { useRange } from './use-range';
+
+interface SearchFormProps {
+  readonly stream: StreamKey;
+  readonly filter: string;
+  readonly state: StreamFacts;
+  /** The last request for the state has failed. */
+  readonly isStale: boolean;
+  readonly onSearch: (request: SearchRequest) => void;
+  readonly onSave: (request: SaveRequest) => void;
+}
+
+/** The text and the range, and how much reading that range takes. */
+export function SearchForm({ stream, filter, state, isStale, onSearch, onSave }: SearchFormProps) {
+  const { t } = useTranslation();
+  // Not in the address, which ends up in histories, logs and shared links.
+  const [text, setText] = useState('');
+  const [matchCase, setMatchCase] = useState(false);
+  const { ends, isReversed, isValid, preview, current } = useRange(stream, state);
+  const replay = useReplay();
+  const [starting, setStarting] = useState<'asking' | PageLoadError | null>(null);
+  const start = async (run: (range: RangeArgs) => void) => {
+    if (starting === 'asking') return;
+    setStarting('asking');
+    const range = await current();
+    setStarting(range.ok ? null : range.error);
+    if (range.ok && range.value !== null) run({ ...range.value, stream, filter });
+  };
+  const isTooLong = text.length > maxSearchTextLength;
+  const canRead = isValid && !(preview?.ok === true && preview.value === null);
+  const canSearch = canRead && text !== '' && !isTooLong;
+  const problem = starting === 'asking' ? null : (starting ?? (preview?.ok === false ? preview.error : null));
+  const errorOf = (side: RangeSide) => {
+    if (ends[side].isInvalid) return t('messages:badPosition');
+    return side === 'last' && isReversed ? t('messages:find.reversed') : undefined;
+  };
+  return (
+    <div className="flex shrink-0 flex-col gap-2">
+      <form
+        aria-label={t('messages:find.open')}
+        className="flex flex-col gap-2"
+        onSubmit={(event) => {
+          event.preventDefault();
+          if (canSearch) void start((latest) => onSearch({ range: latest, text, matchCase }));
+        }}
+      >
+        <div className="grid max-w-5xl grid-cols-2 items-start gap-2 @3xl:grid-cols-4">
+          <div className="col-span-2">
+            <TextField
+              mono
+              label={t('messages:find.text')}
+              value={text}
+              error={isTooLong ? t('messages:find.tooLong', { max: maxSearchTextLength }) : undefined}
+              onChange={(event) => setText(event.target.value)}
+            />
+          </div>
+          {(['first', 'last'] as const).map((side) => (
+            <TextField
+              key={side}
+              label={t(`messages:find.${side}`)}
+              placeholder={t('messages:goToHint')}
+              value={ends[side].text}
+              error={errorOf(side)}
+              onChange={(event) => ends[side].type(event.target.value)}
+            />
+          ))}
+        </div>
+        <div className="flex flex-wrap items-center gap-x-3 gap-y-2">
+          <Button type="submit" look="primary" disabled={!canSearch}>
+            {t('messages:find.start')}
+          </Button>
+          <CheckField label={t('messages:find.matchCase')} checked={matchCase} onChecked={setMatchCase} />
+          <Button disabled={!canRead} onClick={() => void start((latest) => onSave({ range: latest, search: null }))}>
+            {t('messages:save.range')}
+          </Button>
+          {replay && (
+            <Button disabled={!canRead} onClick={() => void start((latest) => replay(latest, null))}>
+              {t('failures:replayRange')}
+            </Button>
+          )}
+          <p className="type-small text-text-2" data-testid="range-cost">
+            {starting === 'asking'
+              ? t('messages:find.starting')
+              : preview?.ok === true && describeCost(t, state, preview.value)}
+          </p>
+        </div>
+        {isStale && (
+          <p className="type-small text-warn-ink">
+            <Message id="messages:find.stale" elements={{ age: <Age at={state.asOf} ago /> }} />
+          </p>
+        )}
+      </form>
+      {problem !== null && (
+        <AccountQueryErrorNotice
+          problem={problem}
+          account={streamPlace(stream).account}
+          onConnected={() => setStarting(null)}
+        />
+      )}
+    </div>
+  );
+}
+
+function describeCost(t: Translate, state: StreamFacts, range: SequenceRange | null): string {
+  if (range === null) return t('messages:find.emptyRange');
+  const { messages, bytes } = rangeCost(state, range);
+  return t('messages:find.cost', {
+    ...{ count: messages, bytes: formatBytes(bytes) },
+    ...{ first: formatCount(range.from), last: formatCount(range.to) },
+  });
+}

@@ -1,0 +1,106 @@
+import { useReplay } from './use-replay';
+import { useMemo, type ReactNode } from 'react';
+import type { SearchText } from '../../domain/messages/bodies/find-text';
+import {
+  maxMatches,
+  sequencesBefore,
+  type RangeArgs,
+  type SearchFindings,
+  type SearchStep,
+} from '../../domain/messages/reading/message-search';
+import { useRunAccountQuery } from '../../state/account/use-account-query';
+import { literal, shorten } from '../../text/literal';
+import { Button } from '../../ui/button';
+import { useTranslation } from '../../ui/translate';
+import { toMessageRows, type MessageListRow } from './message-rows';
+import { RunStatus } from './run-status';
+import type { SaveRequest } from './save-run';
+import { useRangeRun } from './use-range-run';
+
+export interface SearchRequest extends SearchText {
+  readonly range: RangeArgs;
+}
+
+interface SearchRunProps {
+  readonly request: SearchRequest;
+  readonly onSearch: (request: SearchRequest) => void;
+  readonly onSave: (request: SaveRequest) => void;
+  /** Lists the matches. */
+  readonly children: (rows: readonly MessageListRow[]) => ReactNode;
+}
+
+/** Runs one search, and says what it has and has not searched. */
+export function SearchRun({ request, onSearch, onSave, children }: SearchRunProps) {
+  const { t } = useTranslation();
+  const ask = useRunAccountQuery();
+  const replay = useReplay();
+  const { range, text, matchCase } = request;
+  const run = useRangeRun<SearchStep, SearchFindings>(() => ({
+    range,
+    nothing: { matches: [], binary: 0, unopened: 0, usedReplicas: false },
+    step: (from, { matches }, signal) =>
+      ask('messageSearch', { ...range, from, text, matchCase, wanted: maxMatches - matches.length }, signal),
+    merge: (found, step) => ({
+      matches: step.matches.length === 0 ? found.matches : [...found.matches, ...step.matches],
+      binary: found.binary + step.binary,
+      unopened: found.unopened + step.unopened,
+      usedReplicas: found.usedReplicas || step.usedReplicas,
+    }),
+    isFull: ({ matches }) => matches.length >= maxMatches,
+  }));
+  const { state, progress } = run;
+  const { matches, binary, unopened, usedReplicas } = run.found;
+  const rows = useMemo(() => toMessageRows(matches, 'oldest', false), [matches]);
+  const { next, messages, expired } = progress;
+  const gaps = range.filter === '' ? sequencesBefore(next, range.from) - messages - expired : 0;
+  const isComplete = state === 'done' && expired === 0 && unopened === 0;
+  const phase = state === 'running' ? 'running' : isComplete ? 'complete' : 'incomplete';
+  return (
+    <>
+      <RunStatus
+        testId="search-status"
+        range={range}
+        run={run}
+        title={t(`messages:find.${phase}`, { count: matches.length, text: shorten(literal(text), 40) })}
+        notes={[
+          ...(gaps > 0 ? [t('messages:find.gaps', { count: gaps })] : []),
+          ...(binary > 0 ? [t('messages:find.binary', { count: binary })] : []),
+          ...(usedReplicas ? [t('messages:from.copies')] : []),
+        ]}
+        warnings={[
+          ...(state === 'full' ? [t('messages:find.full', { max: maxMatches })] : []),
+          ...(expired > 0 ? [t('messages:run.expired', { count: expired })] : []),
+          ...(unopened > 0 ? [t('messages:find.unopened', { count: unopened })] : []),
+        ]}
+      >
+        {state === 'full' && (
+          <Button size="small" onClick={() => onSearch({ ...request, range: { ...range, from: next } })}>
+            {t('messages:find.rest')}
+          </Button>
+        )}
+        {state !== 'running' && matches.length > 0 && (
+          <Button
+            size="small"
+            onClick={() => onSave({ range, search: { sequences: matches.map(({ seq }) => seq), isComplete } })}
+          >
+            {t('messages:save.matches')}
+          </Button>
+        )}
+        {state !== 'running' && matches.length > 0 && replay && (
+          <Button
+            size="small"
+            onClick={() =>
+              replay(
+                range,
+                matches.map(({ seq }) => seq),
+              )
+            }
+          >
+            {t('failures:replayMatches')}
+          </Button>
+        )}
+      </RunStatus>
+      {rows.length > 0 && children(rows)}
+    </>
+  );
+}

@@ -1,0 +1,84 @@
+import type { StreamMessage } from '../../domain/messages/reading/messages';
+import { publicationHeaders, type HeaderLines } from '../../domain/publishing/publish';
+import type { PublishDraft } from '../../domain/publishing/publish-draft';
+import { matchesStreamSubjects } from '../../domain/publishing/publish-subject';
+import { droppedHeaders, republicationOf, republishWarnings, sameParts } from '../../domain/publishing/republish';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { useConsumers, useStream } from '../../state/cluster/use-streams';
+import { formatCount } from '../../text/format';
+import { literal, shorten } from '../../text/literal';
+import { formatList } from '../../text/locale';
+import { KeyValues } from '../../ui/key-values';
+import { Notice } from '../../ui/notice';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+
+interface RepublishPanelProps {
+  readonly stream: StreamKey;
+  readonly message: StreamMessage;
+  readonly draft: PublishDraft;
+}
+
+/** Shows what publishing a stored message again will do, and how the form differs from that message. */
+export function RepublishPanel({ stream, message, draft }: RepublishPanelProps) {
+  const { t } = useTranslation();
+  const warnings = republishWarnings(message, useStream(stream)?.config ?? null);
+  const receivers = useConsumers(stream).rows.filter(({ config }) => {
+    const filters = config?.filterSubjects ?? [];
+    return filters.length === 0 || matchesStreamSubjects(filters, draft.subject);
+  });
+  const publication = republicationOf(message, draft);
+  const same = sameParts(message, publication);
+  const [dropped, added] = [
+    droppedHeaders(message),
+    publicationHeaders(streamPlace(stream).name, { ...publication, headers: [] }),
+  ];
+  const listOf = (texts: readonly string[]) => shorten(formatList(texts.map(literal), 'comma'), 600);
+  const explained = (headers: HeaderLines, why: string) => (
+    <>
+      <bdi className="type-mono wrap-anywhere">
+        {listOf(headers.map(([name, value]) => shorten(`${name}: ${value}`, 80)))}
+      </bdi>
+      <p className="type-small text-text-3">{why}</p>
+    </>
+  );
+  return (
+    <Panel title={t('messages:again.title', { sequence: formatCount(message.seq) })}>
+      <div className="flex flex-col gap-3" data-testid="republish">
+        <p>{t('messages:again.consequence')}</p>
+        <KeyValues
+          items={[
+            {
+              label: t('messages:again.consumers'),
+              value: listOf(receivers.map(({ name }) => name)) || t('messages:again.noConsumers'),
+            },
+            { label: t('messages:body.title'), value: t(same.body ? 'messages:again.same' : 'messages:again.edited') },
+            ...(same.headers && draft.headers.length === 0
+              ? []
+              : [
+                  {
+                    label: t('messages:again.kept'),
+                    value: t(same.headers ? 'messages:again.sameHeaders' : 'messages:again.edited'),
+                  },
+                ]),
+            ...(dropped.length === 0
+              ? []
+              : [
+                  {
+                    label: t('messages:again.dropped'),
+                    value: explained(dropped, t('messages:again.droppedWhy')),
+                  },
+                ]),
+            {
+              label: t('messages:again.added'),
+              value: explained(added, t(draft.id === '' ? 'messages:again.noId' : 'messages:again.idWhy')),
+            },
+          ]}
+        />
+        {warnings.map((warning) => (
+          <Notice key={warning} tone="warn" title={t(`messages:again.${warning}`)} />
+        ))}
+      </div>
+    </Panel>
+  );
+}

@@ -1,0 +1,80 @@
+import { isScheduledRollup, rolledUpSubjects, type RollupArgs, type RollupPlan } from '../../domain/publishing/rollup';
+import { streamPlace } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { useAccountQuery } from '../../state/account/use-account-query';
+import { formatCount } from '../../text/format';
+import { literal } from '../../text/literal';
+import { formatList } from '../../text/locale';
+import { fullName } from '../../text/name-label';
+import { Button } from '../../ui/button';
+import { Dialog } from '../../ui/dialog';
+import { Notice } from '../../ui/notice';
+import { Skeleton } from '../../ui/skeleton';
+import { useTranslation } from '../../ui/translate';
+import { AckAllNotice } from '../ack-all-notice';
+import { GuardedButton } from '../guard/guarded-button';
+import { useQuestion } from '../guard/questions';
+import { describeQueryFailure } from '../account/failure-text';
+import { useTypedName } from '../use-typed-name';
+
+const recountEvery: DurationMs = 3000;
+
+interface RollupDialogProps {
+  readonly rollup: RollupArgs;
+  readonly onConfirm: (plan: RollupPlan) => void;
+  readonly onClose: () => void;
+}
+
+/** Confirms a message that removes others, as a purge is confirmed. */
+export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) {
+  const { t } = useTranslation();
+  const { stream, headers } = rollup;
+  const { name } = streamPlace(stream);
+  const answer = useAccountQuery('rollupPlan', rollup, { every: recountEvery, keep: false });
+  const plan = answer?.ok === true ? answer.value : null;
+  const question = useQuestion({ stream });
+  const typed = useTypedName(name);
+  return (
+    <Dialog
+      title={t('client:rollup.title', { stream: fullName(name) })}
+      closeLabel={t('actions:close')}
+      onClose={onClose}
+      actions={
+        <>
+          <Button onClick={onClose}>{t('actions:cancel')}</Button>
+          {plan !== null && (
+            <GuardedButton
+              look="danger"
+              isDestructive
+              refused={typed.refused}
+              question={() => question('streamPurge', 'guard:purge', { count: plan.messages })}
+              onConfirm={() => onConfirm(plan)}
+            >
+              {t('client:rollup.confirm')}
+            </GuardedButton>
+          )}
+        </>
+      }
+    >
+      <div className="flex flex-col gap-3 wrap-anywhere">
+        {answer === null && <Skeleton label={t('ui:loading')} lines={2} />}
+        {answer?.ok === false && <Notice tone="crit" announce title={describeQueryFailure(t, answer.error)} />}
+        {plan !== null && (
+          <>
+            <p>
+              {plan.subjects === null
+                ? t('client:rollup.all')
+                : t('client:rollup.subjects', { subjects: formatList(plan.subjects.map(literal)) })}
+            </p>
+            <p className="type-strong">
+              {t('effects:purgeAtMost', { count: plan.messages, of: formatCount(plan.of) })}
+            </p>
+          </>
+        )}
+        {isScheduledRollup(headers) && <p>{t('client:rollup.scheduled')}</p>}
+        {rolledUpSubjects(rollup) !== null && <AckAllNotice stream={stream} />}
+        {typed.field}
+      </div>
+    </Dialog>
+  );
+}

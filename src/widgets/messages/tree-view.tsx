@@ -1,0 +1,122 @@
+import { ChevronDown, ChevronRight } from 'lucide-react';
+import { useMemo, useState } from 'react';
+import { initialFolds, visibleLines, type BodyLine } from '../../domain/messages/bodies/lines';
+import { literalContent } from '../../text/literal';
+import { Button } from '../../ui/button';
+import { useTranslation } from '../../ui/translate';
+import { VirtualLines } from '../../ui/virtual-lines';
+
+const noFolds: ReadonlySet<number> = new Set();
+/** Maximum characters shown of one value. */
+const maxValueLength = 2000;
+
+/** Shows a structured value line by line, with foldable containers. */
+export function TreeView({ lines }: { readonly lines: readonly BodyLine[] }) {
+  const { t } = useTranslation();
+  const [folds, setFolds] = useState<{ readonly of: readonly BodyLine[]; readonly set: ReadonlySet<number> } | null>(
+    null,
+  );
+  const first = useMemo(() => initialFolds(lines), [lines]);
+  const folded = folds?.of === lines ? folds.set : first;
+  const visible = useMemo(() => visibleLines(lines, folded), [lines, folded]);
+  const toggle = (index: number) => {
+    const set = new Set(folded);
+    if (!set.delete(index)) set.add(index);
+    setFolds({ of: lines, set });
+  };
+  return (
+    <div className="flex min-h-0 flex-col gap-2">
+      {lines.length > 3 && (
+        <div className="flex gap-2">
+          <Button size="small" look="quiet" onClick={() => setFolds({ of: lines, set: noFolds })}>
+            {t('messages:body.expandAll')}
+          </Button>
+          <Button size="small" look="quiet" onClick={() => setFolds({ of: lines, set: containers(lines) })}>
+            {t('messages:body.collapseAll')}
+          </Button>
+        </div>
+      )}
+      <VirtualLines
+        label={t('messages:body.structure')}
+        count={visible.length}
+        line={(at) => {
+          const index = visible[at] ?? 0;
+          const line = lines[index];
+          return line && <TreeLine line={line} folded={folded.has(index)} onToggle={() => toggle(index)} />;
+        }}
+      />
+    </div>
+  );
+}
+
+/** All containers except the outermost. */
+function containers(lines: readonly BodyLine[]): ReadonlySet<number> {
+  return new Set(
+    lines.flatMap(({ content, depth }, index) =>
+      content.kind === 'open' && content.size > 0 && depth > 0 ? [index] : [],
+    ),
+  );
+}
+
+interface TreeLineProps {
+  readonly line: BodyLine;
+  readonly folded: boolean;
+  readonly onToggle: () => void;
+}
+
+const inks = { text: 'text-ok-ink', number: 'text-busy-ink', word: 'text-warn-ink', bytes: 'text-text-2' } as const;
+
+function TreeLine({ line: { depth, name, content, comma }, folded, onToggle }: TreeLineProps) {
+  const { t } = useTranslation();
+  const canFold = content.kind === 'open' && content.size > 0;
+  const end = content.kind === 'open' && content.bracket === '{' ? '}' : ']';
+  return (
+    <span className="flex">
+      <span style={{ width: `${String(Math.min(depth, 40) * 2)}ch` }} className="shrink-0" />
+      {canFold ? (
+        <button
+          type="button"
+          aria-expanded={!folded}
+          aria-label={t(folded ? 'messages:body.expand' : 'messages:body.collapse', {
+            name: literalContent(name ?? ''),
+          })}
+          onClick={onToggle}
+          className="-my-1 flex size-6 shrink-0 items-center justify-center text-text-3 hover:text-text focus-visible:focus-ring-inset"
+        >
+          {folded ? <ChevronRight size={12} aria-hidden /> : <ChevronDown size={12} aria-hidden />}
+        </button>
+      ) : (
+        <span className="w-6 shrink-0" />
+      )}
+      {name !== null && (
+        <>
+          <bdi>{literalContent(JSON.stringify(name))}</bdi>
+          <span className="text-text-3">:&nbsp;</span>
+        </>
+      )}
+      {content.kind === 'value' ? (
+        <bdi className={inks[content.type]}>
+          {shown(content.type === 'text' ? JSON.stringify(content.text) : content.text)}
+        </bdi>
+      ) : (
+        <span className="text-text-3">
+          {content.bracket}
+          {content.kind === 'open' && (folded || content.size === 0) && (
+            <>
+              {content.size > 0 && (
+                <span className="px-[1ch]">{t('messages:body.items', { count: content.size })}</span>
+              )}
+              {end}
+            </>
+          )}
+        </span>
+      )}
+      {comma && !(content.kind === 'open' && !folded && content.size > 0) && <span className="text-text-3">,</span>}
+    </span>
+  );
+}
+
+/** Truncates very long values; the text view shows them in full. */
+function shown(text: string): string {
+  return literalContent(text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text);
+}
