@@ -108,7 +108,7 @@ const owners = {
 
 const outsideFullEngine = {
   path: `${root}/`,
-  pathNot: `${root}/(commands/|service/|engine/full\\.ts$)|\\.(test|cli|repairs|findings|plans)\\.`,
+  pathNot: `${root}/(commands/|wire/ops/|service/|engine/full\\.ts$)|\\.(test|cli|repairs|findings|plans)\\.`,
 };
 
 module.exports = {

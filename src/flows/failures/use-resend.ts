@@ -6,7 +6,6 @@ import type { DurationMs } from '../../domain/base/time';
 import type { OpError } from '../../domain/session/access/errors';
 import type { ResendPlanning, ResendSource, ResendChoices, ResendTrouble } from '../../domain/failures/resend';
 import type { Result } from '../../lib/result';
-import { keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
 
 /** Between two requests for a plan (ms). The engine forgets a draft that is not asked for. */
@@ -29,7 +28,7 @@ export function useResend(source: ResendSource | null, choices: ResendChoices) {
   const request = source === null ? undefined : { draft, source, choices };
   const { data, isPlaceholderData, refetch } = useRequest('planResend', request, {
     refetchInterval: ({ state }) => !isStarting && periodOf(state.data),
-    placeholderData: keepPreviousData,
+    placeholderData: (previous) => previous,
   });
   const planning = source !== null && data?.ok === true ? data.value : null;
   const failure = planning?.kind === 'failed' ? planning.trouble : null;

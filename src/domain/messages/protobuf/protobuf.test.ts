@@ -96,7 +96,7 @@ describe('schema files', () => {
       {
         kind: 'unknownType',
         file: 'shop/v1/order.proto',
-        line: 28,
+        line: 24,
         name: 'common.Money',
         imports: ['shop/common/money.proto'],
       },

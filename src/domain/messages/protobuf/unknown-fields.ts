@@ -1,4 +1,3 @@
-import { trust } from '../../../state/engine/trust';
 import { numberedFields } from '../bodies/protobuf-fields';
 import { isRecord } from '../../../lib/is-record';
 import type { JsonObject, JsonValue } from '@bufbuild/protobuf';
@@ -49,13 +48,12 @@ export function showUnknownFields(message: ReflectMessage, json: JsonValue, form
 /** Parses JSON without the unknown fields, which `restore` then puts into the message that was made from it. */
 export function parseApartFromUnknown(text: string) {
   const unknown = new Map<JsonObject, string>();
-  const json = trust<JsonValue>(
-    JSON.parse(text, function (this: JsonObject, key, value: unknown) {
-      if (key !== unknownKey || typeof value !== 'string') return value;
-      unknown.set(this, value);
-      return undefined;
-    }),
-  );
+  // oxlint-disable-next-line typescript/consistent-type-assertions -- whatever `JSON.parse` returns is JSON
+  const json = JSON.parse(text, function (this: JsonObject, key, value: unknown) {
+    if (key !== unknownKey || typeof value !== 'string') return value;
+    unknown.set(this, value);
+    return undefined;
+  }) as JsonValue;
   const restore = (message: ReflectMessage) => {
     eachMessage(message, json, (one, object) => {
       const reader = new BinaryReader(base64Decode(unknown.get(object) ?? ''));
