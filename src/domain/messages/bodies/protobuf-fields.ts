@@ -79,7 +79,7 @@ export function numberedFields(bytes: Uint8Array, depth = 0): NumberedFields | n
 function valueOf({ wireType, data }: WireField, depth: number): NumberedValue {
   const view = new DataView(data.buffer, data.byteOffset, data.byteLength);
   if (wireType === WireType.Bit32)
-    return `${String(view.getUint32(0, true))} | ${String(Number(view.getFloat32(0, true).toPrecision(7)))}`;
+    return `${String(view.getUint32(0, true))} | ${String(shortestFloat(view.getFloat32(0, true)))}`;
   if (wireType === WireType.Bit64) return `${String(view.getBigUint64(0, true))} | ${String(view.getFloat64(0, true))}`;
   if (wireType === WireType.Varint) {
     const digits = data.reduceRight((sum, byte) => (sum << 7n) | BigInt(byte & 0x7f), 0n);
@@ -89,6 +89,12 @@ function valueOf({ wireType, data }: WireField, depth: number): NumberedValue {
   const text = textOf(data);
   if (text !== null && isPlainText(text)) return text;
   return numberedFields(data, depth + 1) ?? (text !== null && isReadable(text) ? text : hexOf(data));
+}
+
+/** The number with the fewest digits that is stored as the same 32 bits. Nine digits always suffice. */
+export function shortestFloat(value: number): number {
+  const rounded = [6, 7, 8, 9].map((digits) => Number(value.toPrecision(digits)));
+  return rounded.find((one) => Object.is(Math.fround(one), value)) ?? value;
 }
 
 const maxShownBytes = 64;

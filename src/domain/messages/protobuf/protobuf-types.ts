@@ -1,5 +1,6 @@
 import { showUnknownFields, parseApartFromUnknown } from './unknown-fields';
 import { type Result, err, ok } from '../../../lib/result';
+import { shortenFloats } from './floats';
 import { fitOf } from './type-fit';
 import { wireFields } from '../bodies/protobuf-fields';
 import { storedFiles, registryOf } from './descriptor-set';
@@ -14,6 +15,7 @@ import {
   type JsonValue,
 } from '@bufbuild/protobuf';
 import { nestedTypes, reflect } from '@bufbuild/protobuf/reflect';
+import { base64Encode } from '@bufbuild/protobuf/wire';
 
 /** `detail`: the library's own words. */
 export type DecodeFault =
@@ -65,6 +67,7 @@ export class ProtobufTypes {
     try {
       const message = fromBinary(type, body);
       const json = toJson(type, message, { registry: this.#registry });
+      shortenFloats(reflect(type, message), json);
       showUnknownFields(reflect(type, message), json, unknown);
       return ok(json);
     } catch (error) {
@@ -92,8 +95,16 @@ export class ProtobufTypes {
     if (type === undefined || !json.ok) return null;
     const text = JSON.stringify(json.value, null, 2);
     const again = this.encode(name, text);
+    return again.ok && this.#isSame(type, body, again.value) ? text : null;
+  }
+
+  /** The library compares the fields, which may be in any order, but takes no NaN for equal to another. */
+  #isSame(type: DescMessage, ...bodies: [Uint8Array, Uint8Array]): boolean {
+    const [one, other] = [fromBinary(type, bodies[0]), fromBinary(type, bodies[1])];
     const options = { registry: this.#registry, unpackAny: true, unknown: true };
-    return again.ok && equals(type, fromBinary(type, body), fromBinary(type, again.value), options) ? text : null;
+    return (
+      equals(type, one, other, options) || base64Encode(toBinary(type, one)) === base64Encode(toBinary(type, other))
+    );
   }
 }
 

@@ -1,7 +1,7 @@
 import { numberedFields } from '../bodies/protobuf-fields';
-import { isRecord } from '../../../lib/is-record';
+import { eachMessage } from './each-message';
 import type { JsonObject, JsonValue } from '@bufbuild/protobuf';
-import { isReflectMessage, type ReflectMessage } from '@bufbuild/protobuf/reflect';
+import type { ReflectMessage } from '@bufbuild/protobuf/reflect';
 import { BinaryReader, BinaryWriter, base64Decode, base64Encode } from '@bufbuild/protobuf/wire';
 
 /**
@@ -9,30 +9,6 @@ import { BinaryReader, BinaryWriter, base64Decode, base64Encode } from '@bufbuil
  * field can have, so that they stay with their object however a person edits the rest.
  */
 const unknownKey = '$unknown';
-
-const isObject = (json: JsonValue | undefined): json is JsonObject => isRecord(json) && !Array.isArray(json);
-
-/** Calls `visit` for a message and each one within it, together with the object that is its JSON. */
-function eachMessage(
-  message: ReflectMessage,
-  json: JsonValue | undefined,
-  visit: (message: ReflectMessage, json: JsonObject) => void,
-): void {
-  // The JSON of well-known types does not follow their fields.
-  if (!isObject(json) || message.desc.typeName.startsWith('google.protobuf.')) return;
-  visit(message, json);
-  for (const field of message.fields.filter((one) => one.message !== undefined && message.isSet(one))) {
-    const within = json[field.jsonName] ?? json[field.name];
-    const descend = (value: unknown, part: JsonValue | undefined) => {
-      if (isReflectMessage(value)) eachMessage(value, part, visit);
-    };
-    if (field.fieldKind === 'list')
-      [...message.get(field)].forEach((item, at) => descend(item, Array.isArray(within) ? within[at] : undefined));
-    else if (field.fieldKind === 'map')
-      for (const [key, value] of message.get(field)) descend(value, isObject(within) ? within[String(key)] : undefined);
-    else descend(message.get(field), within);
-  }
-}
 
 /** Adds a message's unknown fields to its JSON: by their numbers to be read, or in Base64 to be encoded again. */
 export function showUnknownFields(message: ReflectMessage, json: JsonValue, form: 'readable' | 'exact'): void {
