@@ -118,14 +118,6 @@ export class ResendRun implements RunDriver {
         ok(await sendBatch({ ...context, deps: apart }, batch)),
       );
       const trouble = sent.ok ? sent.value : sent.error;
-      if (trouble)
-        console.error(
-          'DBG',
-          Date.now() % 1e6,
-          batch[0].stream.slice(-2),
-          JSON.stringify(trouble),
-          clock.now() - startedAt,
-        );
       const before = this.#next;
       while (this.#next < items.length && !this.#isLeft(items[this.#next]?.message)) this.#next += 1;
       if (this.#next > before) progressAt = clock.now();

@@ -67,7 +67,6 @@ describeLines('2.11')('applications on nats-server %s', (line) => {
 
       if (killed === 'a leader') {
         await untilSending(served, outages);
-        console.log('DEBUG kill', Date.now() % 1e6);
         await served.cluster.kill(firstLeader);
       }
       const doubts: number[] = [];
@@ -89,7 +88,6 @@ describeLines('2.11')('applications on nats-server %s', (line) => {
         const state = () => served.run(outage.run)?.state;
         await expect.poll(state, { timeout: 240_000 }).not.toBe('running');
         expect([state(), (await served.list({ run: outage.run })).trouble], outage.title).toEqual(['done', null]);
-        console.log('DEBUG', Date.now() % 1e6, outage.title, JSON.stringify((await served.list(outage.filter)).states));
         if (killed === 'a leader' && outage.kind.way === 'direct')
           expect(await outage.settleLost()).toBeLessThanOrEqual(10);
         const { found, expected } = await outage.count(killed !== 'a leader');
@@ -103,31 +101,10 @@ describeLines('2.11')('applications on nats-server %s', (line) => {
       const findings = served.watch('findingRecords');
       await waitFor(() => findings().length > 0, { what: 'the findings' });
       const codes = (rows = findings()) => rows.map(({ code }) => code).filter((code) => code.startsWith('consumer'));
-      const open = () => codes(findings().filter(({ end }) => end === null));
-      await expect
-        .poll(open, { timeout: 40_000 })
-        .not.toContain('consumerMaxDeliver')
-        .catch(async () => {
-          const i = served.watch('incidents');
-          await new Promise((r) => setTimeout(r, 1500));
-          console.log(
-            'DEBUG',
-            Date.now(),
-            JSON.stringify(findings().slice(0, 2)),
-            '\n',
-            JSON.stringify(i().slice(0, 1)),
-          );
-        });
+      // A finding that was open when the service was killed has no end on record.
+      const open = () => codes(findings().filter(({ end, unseenSince }) => end === null && unseenSince === null));
+      await expect.poll(open, { timeout: 40_000 }).not.toContain('consumerMaxDeliver');
       expect(codes(), 'a removed original is no loss').not.toContain('consumerMissed');
-      console.log(
-        'DEBUG',
-        Date.now() % 1e6,
-        doubts.join(),
-        findings()
-          .map((f) => f.code + (f.end ? '-' : '+'))
-          .join(),
-        outages.map((o) => [...new Set(o.worker.errors)]),
-      );
     });
   });
 
@@ -146,7 +123,6 @@ describeLines('2.11')('applications on nats-server %s', (line) => {
       const counted = await outage.count(true);
       expect.soft(counted.found, outage.title).toEqual(counted.expected);
       await expect.poll(() => outage.stored()).toMatchObject({ consumer_count: 2 });
-      console.log('DEBUG', outage.title, [...new Set(outage.worker.errors)].slice(0, 3));
     };
     await Promise.all(outages.map(judge));
   });

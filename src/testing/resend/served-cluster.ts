@@ -56,15 +56,6 @@ export async function startServedCluster(line: Line) {
       running = await launch();
     },
     async dispose() {
-      console.log(
-        'DEBUG',
-        running.service
-          .output()
-          .split('\n')
-          .filter((l) => l.includes('DBG'))
-          .slice(0, 25)
-          .join('\n'),
-      );
       await running.service.stop('SIGKILL');
       await cluster.dispose();
       rmSync(folder, { recursive: true });
