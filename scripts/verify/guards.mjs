@@ -22,7 +22,7 @@ export const guards = {
   browser: [
     ...within('src/flows', 'account/ backups/ buckets/ fetch/ messages/ publishing/'),
     ...within('src/state', 'account/ buckets/ messages/ sign-in/ stored/'),
-    ...within('src/engine', 'sign-in/ storage/'),
+    ...within('src/engine', 'sign-in/ storage/ modules/schemas/'),
     ...within('src/widgets', 'messages/ credentials/'),
     ...within('src/app', 'demo/ i18n/'),
     ...within('src/pages', 'buckets/ connect/'),
@@ -165,7 +165,7 @@ export const guards = {
   properties: [
     'src/lib/',
     ...within('src/engine', 'tenant/ modules/activity/'),
-    ...within('src/domain', 'base/ messages/bodies/ config/schema/'),
+    ...within('src/domain', 'base/ messages/bodies/ messages/protobuf/ config/schema/'),
   ],
 };
 

@@ -1,5 +1,5 @@
 import '../testing/engine/websocket';
-import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { NatsConnection } from 'nats.ws';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
@@ -8,21 +8,19 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../scripts/demo/client.mjs';
 import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import type { OpName, Ops } from '../contract/contract';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import { localMs } from '../domain/base/time';
 import { allFailures, type FailureFilter } from '../domain/failures/listing';
 import type { ResendSource } from '../domain/failures/resend';
 import { plainJson } from '../lib/plain-json';
-import type { Result } from '../lib/result';
 import { askAs, createStream } from '../testing/account-api';
 import { failureQuery, startEchoWorker } from '../testing/engine/failing';
 import { valueOf } from '../testing/nats-home';
 import { retryingPublishOptions } from '../testing/new-stream';
-import { expectRows, proxied, serve } from '../testing/released-service';
+import { expectRows } from '../testing/released-service';
+import { startSharedService } from '../testing/shared-service';
 import { temporaryFolder } from '../testing/state-folder';
 
-const people = { ann: 'administrator', vera: 'viewer', tess: 'operator@APP' };
 const choices = { isDirect: false, removesOriginals: false, rate: null };
 const limits = { maxAge: 0, maxBytes: 1024 * 1024 };
 const everything = { filter: allFailures, only: null, until: localMs(8e15), isDismissed: true };
@@ -53,52 +51,18 @@ async function failingStream(login: keyof typeof clients, name: string) {
     jetstream.publish(`${name}.private`, `private of ${login}|+TERM ${login} says no`, retryingPublishOptions);
 }
 
-/** The service with a user of both accounts, once it hears their advisories. */
+/** The service, once it hears the advisories of both accounts. */
 async function start(folder: string) {
-  const file = (name: string, text: string) => (
-    writeFileSync(join(folder, name), text, { mode: 0o600 }),
-    join(folder, name)
-  );
-  const url = cluster.servers.map(({ clientPort }) => `nats://127.0.0.1:${String(clientPort)}`).join();
-  const context = (name: string, { user, password }: Cluster['logins']['app']) =>
-    file(`${name}.json`, JSON.stringify({ url, user, password }));
-  for (const name of ['passwords', 'tokens']) file(name, '');
-  file(
-    'roles',
-    Object.entries(people)
-      .map(([name, role]) => `${name}:${role}\n`)
-      .join(''),
-  );
-  const ofAccounts = (['app', 'orders'] as const).map(
-    (name) => `--account-context=${context(name, cluster.logins[name])}`,
-  );
-  const args = [
-    `--context=${context('prod', cluster.logins.admin)}`,
-    ...ofAccounts,
-    `--state=${join(folder, 'state')}`,
-  ];
-  const service = await serve(folder, args, {});
-  const open = async (name: keyof typeof people) => {
-    const page = await service.open('prod', proxied(name, ''));
-    const ask = <Name extends OpName>(op: Name, sent: Ops[Name]['args']) =>
-      page.request(op, sent) as Promise<Result<Ops[Name]['value'], { readonly code: string }>>;
-    const value = async <Name extends OpName>(op: Name, sent: Ops[Name]['args']) => valueOf(await ask(op, sent));
-    return {
-      ...page,
-      ask,
-      value,
-      list: (filter: Partial<FailureFilter> = {}) => value('listFailures', failureQuery(filter)),
-    };
-  };
-  const ann = await open('ann');
-  const signedIn = async () =>
-    (await ann.value('accountAccess', null)).accounts.filter(({ own }) => own !== null).length;
-  await expect.poll(() => signedIn().catch(() => 0)).toBe(2);
+  const service = await startSharedService(cluster, folder);
+  const withList = (page: typeof service.ann) => ({
+    ...page,
+    list: (filter: Partial<FailureFilter> = {}) => page.value('listFailures', failureQuery(filter)),
+  });
   await expectRows(
-    ann.watch('advisoryCoverage'),
+    service.ann.watch('advisoryCoverage'),
     ...['APP', 'ORDERS'].map((account) => ({ account, state: 'received' })),
   );
-  return { ...service, open, ann };
+  return { ...service, open: (name: 'tess' | 'vera') => service.open(name).then(withList), ann: withList(service.ann) };
 }
 
 it('keeps the list and goes on copying across a restart, names the gap, fills it from a stream, and saves no contents', async () => {

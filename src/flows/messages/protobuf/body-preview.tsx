@@ -39,7 +39,11 @@ export function BodyPreview({ account, subject, start, size, children }: BodyPre
   }, [schemas, subject, start, size]);
   if (read === null) return children;
   return (
-    <span data-testid="protobuf-preview" title={read.type === null ? t('protobuf:numbers') : literal(read.type)}>
+    <span
+      className="break-all"
+      data-testid="protobuf-preview"
+      title={read.type === null ? t('protobuf:numbers') : literal(read.type)}
+    >
       {read.isGuess && <span className="type-small mr-2 text-warn-ink">{t('protobuf:guess')}</span>}
       <PreviewText preview={read.preview} />
     </span>

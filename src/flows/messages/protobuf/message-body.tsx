@@ -3,7 +3,6 @@ import { TypeChoice } from './type-choice';
 import { valueLines } from '../../../domain/messages/bodies/value-lines';
 import { readAsProtobuf, isLikelyProtobuf } from '../../../domain/messages/protobuf/read-protobuf';
 import { useSchemas } from '../../../state/messages/use-schemas';
-import { useTranslation } from '../../../ui/translate';
 import type { AccountId } from '../../../domain/base/ids';
 import type { BodyOrigin } from '../../../domain/messages/protobuf/type-rules';
 import { useMemo, useState } from 'react';
@@ -15,7 +14,6 @@ interface MessageBodyProps extends BodyOrigin {
 
 /** Shows a body in any format, and as Protobuf with its account's schemas. */
 export function MessageBody({ account, subject, headers, body }: MessageBodyProps) {
-  const { t } = useTranslation();
   const schemas = useSchemas(account);
   const [chosen, choose] = useState<string | null>(null);
   const reading = useMemo(
@@ -26,11 +24,7 @@ export function MessageBody({ account, subject, headers, body }: MessageBodyProp
   const contentType = headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '';
   const isCertain = chosen !== null || (reading.type !== null && !reading.isGuess);
   const isLikely = isLikelyProtobuf(reading, body) || (reading.json !== null && /protobuf/i.test(contentType));
-  const controls = schemas.isLoading ? (
-    <p className="text-text-3">{t('ui:loading')}</p>
-  ) : (
-    <TypeChoice {...{ account, subject, schemas, reading, chosen }} onChoose={choose} />
-  );
+  const controls = <TypeChoice {...{ account, subject, schemas, reading, chosen }} onChoose={choose} />;
   return (
     <BodyView
       body={body}

@@ -22,7 +22,7 @@ interface TypeChoiceProps {
 export function TypeChoice({
   account,
   subject,
-  schemas: { types, stored },
+  schemas: { types, stored, isLoading },
   reading,
   chosen,
   onChoose,
@@ -71,7 +71,8 @@ export function TypeChoice({
           </Button>
         )}
       </div>
-      {misfit !== null && (
+      {isLoading && <p className="text-text-3">{t('ui:loading')}</p>}
+      {misfit !== null && !isLoading && (
         <p className="wrap-anywhere text-warn-ink">
           {t(`protobuf:misfit.${misfit.kind}`, {
             type: literal(misfit.type),
@@ -79,7 +80,7 @@ export function TypeChoice({
           })}
         </p>
       )}
-      {stored === null && <p className="text-warn-ink">{t('protobuf:unread')}</p>}
+      {stored === null && !isLoading && <p className="text-warn-ink">{t('protobuf:unread')}</p>}
       {(isGuess || (type === null && reading.json !== null)) && (
         <p className="type-small text-text-3">{t(isGuess ? 'protobuf:guessed' : 'protobuf:numbered')}</p>
       )}

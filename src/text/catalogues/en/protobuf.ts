@@ -54,9 +54,9 @@ export default {
     line: '{{file}}, line {{line}}',
     syntax: 'The file is not valid Protobuf ({{detail}}). Nothing was changed.',
     invalid: 'The schemas would not be valid ({{detail}}). Nothing was changed.',
-    unknownType: 'The file uses the type {{name}}, which no file would define. Nothing was changed.',
+    unknownType: 'The file needs the type {{name}}, which would be missing. Nothing was changed.',
     missingImport:
-      'The file uses the type {{name}}, which no file would define. It needs its imports beside it: {{imports}}. Nothing was changed.',
+      'The file needs the type {{name}}, which would be missing without the files that it imports: {{imports}}. Nothing was changed.',
     duplicate: 'The type {{name}} is defined in {{other}} too. Nothing was changed.',
     fileTooLarge: 'The file is larger than {{limit}}. Nothing was changed.',
     allTooLarge: 'The account’s schemas would take more than {{limit}}. Add only the files that its messages need.',

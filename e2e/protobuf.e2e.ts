@@ -1,0 +1,27 @@
+import { connectAs } from '../scripts/demo/client.mjs';
+import { expectCleanAtRest } from './support/axe';
+import { goTo, openDemo } from './support/console';
+import { addConnection } from './support/login';
+import { walkThroughProtobuf } from './support/protobuf-journey';
+import { expect, test } from './support/test';
+import { startWorld, type World } from './support/world';
+
+let world: World;
+
+test.beforeEach(async () => {
+  world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
+  await world.cluster.waitUntilHealthy();
+});
+test.afterEach(() => world.dispose());
+
+test('Protobuf is read and edited with a schema, within the security policy', { tag: '@screens' }, async ({ page }) => {
+  const violations: string[] = [];
+  page.on('console', (message) => /Content.Security.Policy/i.test(message.text()) && violations.push(message.text()));
+  await openDemo(page, world);
+  await goTo(page, 'access?account=APP');
+  const { user, password } = world.cluster.logins.app;
+  await addConnection(page, 'APP', { user, password });
+  const client = await connectAs(world.cluster, 'app');
+  await walkThroughProtobuf(page, client, () => expectCleanAtRest(page)).finally(() => client.close());
+  expect(violations).toEqual([]);
+});

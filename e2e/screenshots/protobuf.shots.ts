@@ -1,0 +1,37 @@
+import { expect, test } from '@playwright/test';
+import { startCluster } from '../../scripts/cluster/cluster.mjs';
+import { connectAs } from '../../scripts/demo/client.mjs';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { goTo } from '../support/console';
+import { verdictOf } from '../support/demo';
+import { walkThroughProtobuf } from '../support/protobuf-journey';
+import { afterServices, clientUrl, startService, stopServices } from '../support/service';
+import { saveInBothThemes } from './save';
+
+test.use({
+  viewport: { width: 1366, height: 900 },
+  contextOptions: { reducedMotion: 'reduce' },
+  actionTimeout: 30_000,
+});
+test.describe.configure({ timeout: 300_000 });
+test.afterEach(stopServices);
+
+test('Protobuf bodies, with and without a schema', async ({ page }) => {
+  const { path: binary } = await ensureNatsServer({ line: newestLine });
+  const cluster = await startCluster({ binary, names: ['zrh-1', 'zrh-2', 'zrh-3'] });
+  afterServices(() => cluster.dispose());
+  const { admin: login, app } = cluster.logins;
+  await page.goto((await startService({ urls: cluster.servers.map(clientUrl), login, accounts: [app] })).address);
+  await expect(verdictOf(page)).toHaveText('Healthy', { timeout: 90_000 });
+  const client = await connectAs(cluster, 'app');
+  afterServices(() => client.close());
+  const save = (name: string) => page.mouse.move(0, 0).then(() => saveInBothThemes(page, name));
+  await walkThroughProtobuf(page, client, save);
+
+  await page.setViewportSize({ width: 390, height: 800 });
+  await goTo(page, 'streams/APP/SALES/messages');
+  await page.getByTestId('message-row').nth(1).click();
+  await page.getByTestId('protobuf-type').scrollIntoViewIfNeeded();
+  await save('protobuf-phone');
+});
