@@ -36,9 +36,11 @@ async function startWorker(client: NatsConnection, stream: string, name: string,
     max_messages: 50,
     expires: 2000,
     callback: (message) => {
-      if (!worker.isMended && message.string().includes('CHF')) return message.nak();
-      worker.processed.push(message.string());
-      message.ack();
+      if (!worker.isMended && message.string().includes('CHF')) message.nak();
+      else {
+        worker.processed.push(message.string());
+        message.ack();
+      }
     },
   });
   afterServices(() => messages.stop());

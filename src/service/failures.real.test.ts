@@ -69,7 +69,9 @@ it('keeps the list and goes on copying across a restart, names the gap, fills it
   const [folder, stream] = [temporaryFolder(), keyOf('APP', 'KEPT')];
   const fail = await failingStream('app', 'KEPT');
   await createStream(cluster, { name: 'ADVISORIES', subjects: ['$JS.EVENT.ADVISORY.CONSUMER.MSG_TERMINATED.KEPT.*'] });
-  onTestFinished(async () => void (await askAs(cluster, 'app', 'STREAM.DELETE.ADVISORIES')));
+  onTestFinished(async () => {
+    await askAs(cluster, 'app', 'STREAM.DELETE.ADVISORIES');
+  });
   const first = await start(folder);
   await expect.poll(() => first.ann.value('keepFailures', { stream, limits })).toEqual({ kind: 'done' });
   await fail();

@@ -1,4 +1,3 @@
-import { textFinder } from '../../domain/messages/bodies/find-text';
 import type { ContentLease, OverBudget } from '../../domain/account/content-budget';
 import type { AccountQueryFailure } from '../../domain/account/queries';
 import { deepEqual } from '../../domain/base/equality';
@@ -7,12 +6,13 @@ import type { DurationMs } from '../../domain/base/time';
 import type { FailureLedger } from '../../domain/failures/ledger';
 import type { ReplayTarget } from '../../domain/failures/resend';
 import type { TrackedMessage } from '../../domain/failures/tracked-message';
+import { textFinder } from '../../domain/messages/bodies/find-text';
 import { groupedOnce } from '../../lib/grouped-once';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import { leaseFor, memoryFor, readBatch, type ContentAsker } from '../account/content-access';
+import type { PipelineDeps } from '../deps';
 import { searchMessage } from '../messages/message-search';
 import { batchBytes } from '../messages/scan-forward';
-import type { PipelineDeps } from '../deps';
 import { readEach, readTracked, sizeOf, targetSubject } from './read-messages';
 
 /** One request reads no longer than this, and the page asks again for the rest (ms). */
@@ -66,8 +66,8 @@ export class ContentIndex {
     const find = textFinder({ text: probe.text, matchCase: false });
     const until = deps.clock.now() + readingTime;
     let problem: AccountQueryFailure | null = null;
-    let refusal: OverBudget | null = null;
-    const isOver = () => refusal !== null || deps.clock.now() > until;
+    const budget: { refusal: OverBudget | null } = { refusal: null };
+    const isOver = () => budget.refusal !== null || deps.clock.now() > until;
 
     const take = async (message: TrackedMessage, found: StoredMessage | null) => {
       if (found === null) return;
@@ -76,8 +76,8 @@ export class ContentIndex {
         find(`${found.subject}\n${message.why ?? ''}`) !== null ||
         (await searchMessage(find, found)).match !== null;
       const subject = targetSubject(found, probe.target);
-      if (!this.#entries.has(message)) refusal ??= this.hold(message.stream, subject);
-      if (refusal === null) this.#entries.set(message, { subject, size: sizeOf(found), hasText, probe });
+      if (!this.#entries.has(message)) budget.refusal ??= this.hold(message.stream, subject);
+      if (budget.refusal === null) this.#entries.set(message, { subject, size: sizeOf(found), hasText, probe });
     };
     for (const stream of new Set(unread.map((message) => message.stream))) {
       if (isOver()) break;
@@ -86,7 +86,7 @@ export class ContentIndex {
       );
       if (!read.ok) problem ??= read.error;
     }
-    return { unread: unread.filter(isUnread).length, problem: refusal ?? problem };
+    return { unread: unread.filter(isUnread).length, problem: budget.refusal ?? problem };
   }
 
   /** Takes the memory for what is remembered of one message from its account's budget. */

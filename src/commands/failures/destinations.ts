@@ -1,5 +1,3 @@
-import { pages } from '../account/account';
-import { matchesStreamSubjects } from '../../domain/publishing/publish-subject';
 import { consumerKey, streamPlace, type StreamKey } from '../../domain/base/ids';
 import { isPublishSubject } from '../../domain/base/subjects';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
@@ -9,11 +7,13 @@ import { filtersOf } from '../../domain/config/consumer/fields';
 import type { ResendTrouble } from '../../domain/failures/resend';
 import { routerFor, type PublishDestination, type PublishRoute } from '../../domain/failures/routing';
 import type { SkipReason, TrackedMessage } from '../../domain/failures/tracked-message';
+import { matchesStreamSubjects } from '../../domain/publishing/publish-subject';
 import { isServerSubject } from '../../domain/session/access/server-subject';
 import { compareNames } from '../../lib/compare-names';
 import { err, ok, type Result } from '../../lib/result';
 import { consumerStatePage } from '../../wire/ops/account';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
+import { pages } from '../account/account';
 import { requestStreamInfo } from '../account/api-request';
 import type { FailureHost, PipelineDeps } from '../deps';
 

@@ -1,4 +1,3 @@
-import { sequencesBefore } from '../../domain/messages/reading/message-search';
 import { add, compare, type Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { isOpen } from '../../domain/cluster/model/failure-state';
@@ -7,12 +6,13 @@ import type { FailureLedger } from '../../domain/failures/ledger';
 import { hasContents, selectedOf, type FailureSelection } from '../../domain/failures/listing';
 import type { ReplayTarget, ResendPlanning, ResendSource, ResendTrouble } from '../../domain/failures/resend';
 import { isDueForRemoval, isFailure, isUnsent, type TrackedMessage } from '../../domain/failures/tracked-message';
+import { sequencesBefore } from '../../domain/messages/reading/message-search';
 import { ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { Queried } from '../account/api-request';
 import { readBatch, type ContentAsker } from '../account/content-access';
-import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
 import type { PipelineDeps } from '../deps';
+import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
 import { readingTime, type ContentIndex, type Probe } from './content-index';
 import { readAt, readEach, sizeOf, targetSubject } from './read-messages';
 

@@ -1,7 +1,3 @@
-import { startOf } from '../../domain/messages/bodies/body-start';
-import { streamRequest } from '../../domain/config/stream/wire';
-import { previewOf } from '../../domain/messages/bodies/preview';
-import { type SequenceRange, fieldsOf } from '../../domain/messages/reading/messages';
 import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { QueryingPage } from '../../domain/account/querying-page';
 import type { CommandPort, Outcome } from '../../domain/actions/commands/command';
@@ -9,6 +5,7 @@ import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { jsonText } from '../../domain/config/schema/json-text';
+import { streamRequest } from '../../domain/config/stream/wire';
 import {
   isKeepStreamFor,
   keepStreamConfig,
@@ -19,6 +16,9 @@ import {
 import type { FailurePreview, FailurePreviews, ReadContents } from '../../domain/failures/listing';
 import type { ResendPlanning, ResendRequest, ResendTrouble } from '../../domain/failures/resend';
 import type { TrackedMessage } from '../../domain/failures/tracked-message';
+import { startOf } from '../../domain/messages/bodies/body-start';
+import { previewOf } from '../../domain/messages/bodies/preview';
+import { type SequenceRange, fieldsOf } from '../../domain/messages/reading/messages';
 import type { Result } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { Queried } from '../account/api-request';

@@ -8,8 +8,8 @@ import { groupedOnce } from '../../lib/grouped-once';
 import { err, ok } from '../../lib/result';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
 import { requestStreamInfo, type Queried } from '../account/api-request';
-import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
 import type { PipelineDeps } from '../deps';
+import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
 import { note, type RunContext } from './run-context';
 
 /**

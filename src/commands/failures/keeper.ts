@@ -1,20 +1,20 @@
-import { isSettled } from '../../domain/cluster/model/failure-state';
-import type { Publication } from '../../domain/publishing/publish';
 import type { AccountQueryFailure } from '../../domain/account/queries';
 import { consumerPlace, streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
+import { isSettled } from '../../domain/cluster/model/failure-state';
 import { keepPrefixOf, keepStreamOf, keptHeaders } from '../../domain/failures/keep-stream';
 import type { KeepProblem } from '../../domain/failures/listing';
 import { isFailure, type FailedMessage, type TrackedMessage } from '../../domain/failures/tracked-message';
+import type { Publication } from '../../domain/publishing/publish';
 import { err, ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { Queried } from '../account/api-request';
 import { readBatch, unasked } from '../account/content-access';
 import { ownConnection } from '../account/own-connection';
-import { send } from '../publishing/publish';
-import { batchBytes } from '../messages/scan-forward';
 import type { FailureHost, PipelineDeps } from '../deps';
+import { batchBytes } from '../messages/scan-forward';
+import { send } from '../publishing/publish';
 import { readEach, readTracked, sizeOf } from './read-messages';
 
 const maxBatch = 128;

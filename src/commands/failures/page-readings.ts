@@ -1,8 +1,8 @@
-import { Serial } from '../../lib/serial';
 import type { QueryingPage } from '../../domain/account/querying-page';
 import type { Cancel } from '../../domain/base/clock';
 import type { DurationMs } from '../../domain/base/time';
 import type { FailureLedger } from '../../domain/failures/ledger';
+import { Serial } from '../../lib/serial';
 import type { PipelineDeps } from '../deps';
 import { ContentIndex } from './content-index';
 import type { ResendDraft } from './drafts';

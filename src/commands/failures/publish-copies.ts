@@ -40,7 +40,11 @@ export async function publishCopies(context: RunContext, copies: readonly Copy[]
     const earlier = isSent(message.attempt) ? message.attempt : null;
     const attempt: SentAttempt = {
       ...(earlier ?? { at: now, after: destination.stored.lastSeq }),
-      ...{ run, outcome: 'sending', way: 'publish', via: destination.stream, copy: null },
+      run,
+      outcome: 'sending',
+      way: 'publish',
+      via: destination.stream,
+      copy: null,
       removes: removesOriginal ? message.sequence : null,
     };
     ledger.change(message, { attempt });
@@ -52,8 +56,13 @@ export async function publishCopies(context: RunContext, copies: readonly Copy[]
   const troubles = sendings.map(async ({ copy, attempt, isRepeat }): Promise<ResendTrouble | null> => {
     const { message, twins, contents, subject } = copy;
     const publication = {
-      ...{ subject, body: contents.body, headers: resentHeaders(message, contents) },
-      ...{ id: copyIdOf(message, attempt.at), lastSequence: null, lastSubjectSequence: null, ttl: null },
+      subject,
+      body: contents.body,
+      headers: resentHeaders(message, contents),
+      id: copyIdOf(message, attempt.at),
+      lastSequence: null,
+      lastSubjectSequence: null,
+      ttl: null,
     };
     const sent = unsaved ? err(unsaved) : await send(deps, transport.value, streamPlace(attempt.via).name, publication);
     const all = [message, ...twins];

@@ -1,4 +1,3 @@
-import type { SequenceRange } from '../../domain/messages/reading/messages';
 import { add, type Count } from '../../domain/base/count';
 import { consumerKey, streamKey, streamPlace } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
@@ -6,12 +5,13 @@ import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { isReader } from '../../domain/cluster/verification/readers';
 import { advisoryFilterOf } from '../../domain/failures/advisory-streams';
 import type { FailureLedger } from '../../domain/failures/ledger';
+import type { SequenceRange } from '../../domain/messages/reading/messages';
 import { ok } from '../../lib/result';
 import { accountEvents } from '../../wire/client-event';
 import type { Queried } from '../account/api-request';
 import { readBatch, unasked } from '../account/content-access';
-import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
 import type { PipelineDeps } from '../deps';
+import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
 
 const events = accountEvents(() => null);
 

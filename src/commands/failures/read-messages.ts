@@ -9,9 +9,9 @@ import type { TrackedMessage } from '../../domain/failures/tracked-message';
 import { ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import { isRefusal, type Queried } from '../account/api-request';
+import type { PipelineDeps } from '../deps';
 import { getMessage } from '../messages/message';
 import { batchBytes } from '../messages/scan-forward';
-import type { PipelineDeps } from '../deps';
 
 /** Requests that are on their way at one time. Fewer, if the messages are large. */
 const maxParallel = 32;

@@ -37,9 +37,11 @@ describeLines('2.11')('sending failed messages again on nats-server %s', (line) 
     const consumer = await waitFor(() => world.outside().jetstream().consumers.get(stream, name), { what: name });
     const worker = { key: consumerKey(appStream(stream), consumerName(name)), isMended, done: [] as JsMsg[] };
     const callback = (message: JsMsg) => {
-      if (!worker.isMended && message.string().startsWith('bad')) return message.nak();
-      worker.done.push(message);
-      return message.ack();
+      if (!worker.isMended && message.string().startsWith('bad')) message.nak();
+      else {
+        worker.done.push(message);
+        message.ack();
+      }
     };
     await consumer.consume({ callback, expires: 1000 });
     return worker;

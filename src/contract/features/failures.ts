@@ -1,5 +1,4 @@
 import * as v from 'valibot';
-import { maxMatches, maxSearchTextLength } from '../../domain/messages/reading/message-search';
 import { failureStates } from '../../domain/cluster/model/failure-state';
 import type { KeepLimits, KeepOutcome } from '../../domain/failures/keep-stream';
 import {
@@ -22,6 +21,7 @@ import type {
   ResendTrouble,
 } from '../../domain/failures/resend';
 import type { TrackedRef } from '../../domain/failures/tracked-message';
+import { maxMatches, maxSearchTextLength } from '../../domain/messages/reading/message-search';
 import type { Need } from '../../domain/session/access/grants';
 import type { Result } from '../../lib/result';
 import { allows, ofAccount } from '../access';
@@ -79,7 +79,10 @@ const request = {
   source: byKind<ResendSource>({
     failures: selection,
     replay: {
-      ...{ stream, from: count, to: count, filter: text },
+      stream,
+      from: count,
+      to: count,
+      filter: text,
       only: v.nullable(list(count, maxMatches)),
       target: byKind<ReplayTarget>({ original: {}, subject: { subject: text }, header: { name: text } }),
     },

@@ -1,4 +1,4 @@
-import { ofAccount } from '../access';
+import * as v from 'valibot';
 import {
   maxRuleLength,
   type ProtobufSchemas,
@@ -7,7 +7,7 @@ import {
   maxTypeRules,
   type SchemasSaved,
 } from '../../domain/messages/protobuf/schemas';
-import * as v from 'valibot';
+import { ofAccount } from '../access';
 import { account, list, shape, upTo } from '../arguments/fields';
 import { failed } from '../audit-rule';
 import { operation, typed } from '../declare';

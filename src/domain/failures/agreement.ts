@@ -1,5 +1,5 @@
-import type { ConsumerKey } from '../base/ids';
 import { fingerprint } from '../../lib/fingerprint';
+import type { ConsumerKey } from '../base/ids';
 import type { Ways } from './choose-way';
 import type { ResendPlan } from './resend';
 import type { PublishRoute } from './routing';

@@ -1,8 +1,8 @@
+import { streamPlace } from '../base/ids';
+import type { LocalMs } from '../base/time';
 import type { StreamMessage } from '../messages/reading/messages';
 import type { HeaderLines } from '../publishing/publish';
 import { ownHeaders } from '../publishing/republish';
-import { streamPlace } from '../base/ids';
-import type { LocalMs } from '../base/time';
 import type { TrackedMessage } from './tracked-message';
 
 type WithHeaders = Pick<StreamMessage, 'headers' | 'headerBlock'>;

@@ -1,6 +1,4 @@
 import { fingerprint } from '../../lib/fingerprint';
-import type { StreamMessage } from '../messages/reading/messages';
-import type { HeaderLines } from '../publishing/publish';
 import type { Outcome } from '../actions/commands/command';
 import type { Count } from '../base/count';
 import { consumerPlace, streamKey, streamName, streamPlace, type StreamKey } from '../base/ids';
@@ -9,6 +7,8 @@ import type { DurationNs } from '../base/time';
 import { isAtLeast } from '../base/version';
 import type { ClusterModel, StreamModel } from '../cluster/model/cluster-model';
 import { streamConfig, type StreamConfig } from '../config/stream/fields';
+import type { StreamMessage } from '../messages/reading/messages';
+import type { HeaderLines } from '../publishing/publish';
 import { carriedHeaders, headerValue } from './copy-headers';
 import type { FailedMessage, TrackedMessage } from './tracked-message';
 

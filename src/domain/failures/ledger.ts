@@ -178,7 +178,12 @@ export class FailureLedger {
       return;
     }
     this.change(message, {
-      ...{ sequence, event, deliveries, why, at, time },
+      sequence,
+      event,
+      deliveries,
+      why,
+      at,
+      time,
       earlier: [...message.earlier, message.sequence],
       hasFailedAgain: true,
       isRemoved: false,

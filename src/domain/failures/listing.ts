@@ -1,9 +1,9 @@
-import type { BodyStart } from '../messages/bodies/body-start';
-import type { Preview } from '../messages/bodies/preview';
 import type { AccountQueryFailure } from '../account/queries';
 import type { AccountId, ConsumerKey, StreamKey } from '../base/ids';
 import type { LocalMs } from '../base/time';
 import { failureStates, isOpen, type FailureState } from '../cluster/model/failure-state';
+import type { BodyStart } from '../messages/bodies/body-start';
+import type { Preview } from '../messages/bodies/preview';
 import type { FailureLedger } from './ledger';
 import type { ResendTrouble } from './resend';
 import type { FailureEvent, TrackedMessage, TrackedRef } from './tracked-message';

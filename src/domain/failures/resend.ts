@@ -1,7 +1,7 @@
-import type { RangeArgs } from '../messages/reading/message-search';
 import type { AccountQueryFailure } from '../account/queries';
 import type { Count } from '../base/count';
 import type { AccountId, ConsumerKey, StreamKey } from '../base/ids';
+import type { RangeArgs } from '../messages/reading/message-search';
 import type { FailureSelection } from './listing';
 import type { SkipReason } from './tracked-message';
 

@@ -1,4 +1,3 @@
-import { subjectRefusal } from '../publishing/publish-subject';
 import { bucketOf } from '../base/bucket-names';
 import type { Count } from '../base/count';
 import type { ConsumerKey, StreamKey } from '../base/ids';
@@ -8,6 +7,7 @@ import type { ConsumerConfig } from '../config/consumer/fields';
 import { applyTransform } from '../config/schema/apply-transform';
 import type { StreamConfig } from '../config/stream/fields';
 import type { StoredData } from '../config/stream/stored-data';
+import { subjectRefusal } from '../publishing/publish-subject';
 import type { SkipReason } from './tracked-message';
 
 /** A stream that messages may be published to, as its leader and those of its consumers have just reported it. */

@@ -20,7 +20,6 @@ import { saveFile } from '../../ui/save-file';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { useThrottled } from '../../ui/use-throttled';
-import { BodyView } from '../../widgets/messages/body-view';
 import { PreviewText } from '../../widgets/messages/preview-text';
 import { Name } from '../../widgets/name';
 import { describeQueryFailure } from '../account/failure-text';

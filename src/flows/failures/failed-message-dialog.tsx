@@ -1,17 +1,17 @@
+import { maxClockSkew } from '../../domain/failures/follow-model';
+import { placeOfContents, isKeptCopyOf } from '../../domain/failures/keep-stream';
+import type { TrackedMessage } from '../../domain/failures/tracked-message';
 import { ok } from '../../lib/result';
-import { MessageContent } from '../messages/message-reader';
-import { Notice } from '../../ui/notice';
-import { Status } from '../../widgets/status';
-import { KeyValues } from '../../ui/key-values';
-import { RepublishLink } from '../publishing/republish-link';
+import { useAccountQuery } from '../../state/account/use-account-query';
 import { formatCount } from '../../text/format';
 import { Dialog } from '../../ui/dialog';
-import { describeReason, describeHandling, failureStatus } from '../../widgets/failure-text';
-import { maxClockSkew } from '../../domain/failures/follow-model';
-import { useAccountQuery } from '../../state/account/use-account-query';
-import { placeOfContents, isKeptCopyOf } from '../../domain/failures/keep-stream';
+import { KeyValues } from '../../ui/key-values';
+import { Notice } from '../../ui/notice';
 import { useTranslation } from '../../ui/translate';
-import type { TrackedMessage } from '../../domain/failures/tracked-message';
+import { describeReason, describeHandling, failureStatus } from '../../widgets/failure-text';
+import { Status } from '../../widgets/status';
+import { MessageContent } from '../messages/message-reader';
+import { RepublishLink } from '../publishing/republish-link';
 interface FailedMessageDialogProps {
   readonly failure: TrackedMessage;
   readonly onClose: () => void;

@@ -1,14 +1,14 @@
+import { useState } from 'react';
+import type { FailureState } from '../../domain/cluster/model/failure-state';
+import { type FailureSelection, type FailureListing, maxSelectedFailures } from '../../domain/failures/listing';
+import type { OpError } from '../../domain/session/access/errors';
+import { renewFailures } from '../../state/cluster/use-failures';
+import { useEngine } from '../../state/engine/engine-context';
+import { Button } from '../../ui/button';
+import { useTranslation } from '../../ui/translate';
 import { describeQueryFailure } from '../account/failure-text';
 import { GuardedButton } from '../guard/guarded-button';
-import { Button } from '../../ui/button';
-import { renewFailures } from '../../state/cluster/use-failures';
-import type { FailureState } from '../../domain/cluster/model/failure-state';
-import type { OpError } from '../../domain/session/access/errors';
 import { useOpenCommand } from '../open-command';
-import { useEngine } from '../../state/engine/engine-context';
-import { useTranslation } from '../../ui/translate';
-import { type FailureSelection, type FailureListing, maxSelectedFailures } from '../../domain/failures/listing';
-import { useState } from 'react';
 
 export interface FailureActionsProps {
   readonly selection: FailureSelection;

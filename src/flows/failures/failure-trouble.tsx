@@ -1,13 +1,13 @@
-import { describeQueryFailure } from '../account/failure-text';
-import type { Translate } from '../../text/translator';
-import { Notice } from '../../ui/notice';
-import { MissingAccess } from '../access/missing-access';
-import { useIsAccountReachable } from '../../state/account/use-access';
-import { useTranslation } from '../../ui/translate';
 import type { AccountId } from '../../domain/base/ids';
-import type { OpError } from '../../domain/session/access/errors';
 import type { KeepProblem } from '../../domain/failures/listing';
 import type { ResendTrouble } from '../../domain/failures/resend';
+import type { OpError } from '../../domain/session/access/errors';
+import { useIsAccountReachable } from '../../state/account/use-access';
+import type { Translate } from '../../text/translator';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { MissingAccess } from '../access/missing-access';
+import { describeQueryFailure } from '../account/failure-text';
 export interface FailureTroubleProps {
   readonly trouble: ResendTrouble | KeepProblem | OpError;
   /** The accounts that it may be about. */
@@ -28,19 +28,13 @@ export function FailureTrouble({ trouble, accounts }: FailureTroubleProps) {
 
 function describeTrouble(t: Translate, trouble: FailureTroubleProps['trouble']): string {
   if (!('kind' in trouble)) return describeQueryFailure(t, trouble);
-  switch (trouble.kind) {
-    case 'tooManyMessages':
-      return t('failures:trouble.tooManyMessages', { limit: trouble.limit });
-    case 'tooManyRuns':
-      return t('runs:trouble.tooMany');
-    case 'noStream':
-    case 'planChanged':
-    case 'notSaved':
-    case 'taken':
-    case 'consumersUnknown':
-    case 'workerGone':
-      return t(`failures:trouble.${trouble.kind}`);
-    default:
-      return describeQueryFailure(t, trouble);
-  }
+  if (trouble.kind === 'tooManyMessages') return t('failures:trouble.tooManyMessages', { limit: trouble.limit });
+  if (trouble.kind === 'tooManyRuns') return t('runs:trouble.tooMany');
+  return hasOwnWords(trouble) ? t(`failures:trouble.${trouble.kind}`) : describeQueryFailure(t, trouble);
+}
+
+const kindsWithOwnWords = ['noStream', 'planChanged', 'notSaved', 'taken', 'consumersUnknown', 'workerGone'] as const;
+
+function hasOwnWords(trouble: { readonly kind: string }): trouble is { kind: (typeof kindsWithOwnWords)[number] } {
+  return kindsWithOwnWords.some((kind) => kind === trouble.kind);
 }

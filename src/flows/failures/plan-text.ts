@@ -1,10 +1,10 @@
-import { formatList, withLabel } from '../../text/locale';
-import { skipReasons } from '../../domain/failures/tracked-message';
+import { type StreamKey, streamPlace, type ConsumerKey, consumerPlace } from '../../domain/base/ids';
 import { isOffered } from '../../domain/failures/agreement';
 import type { ResendPlan, ResendChoices, PlannedPublishing, PlannedDirect } from '../../domain/failures/resend';
+import { skipReasons } from '../../domain/failures/tracked-message';
+import { formatList, withLabel } from '../../text/locale';
 import type { Translate } from '../../text/translator';
 import { named } from '../guard/questions';
-import { type StreamKey, streamPlace, type ConsumerKey, consumerPlace } from '../../domain/base/ids';
 export interface PlanSentence {
   readonly text: string;
   /** It tells of a duplicate, a removal, or messages that are left out. */

@@ -1,20 +1,6 @@
-import { Notice } from '../../ui/notice';
+import { useState } from 'react';
 import { type AccountId, accountInKey } from '../../domain/base/ids';
-import { MissingAccess } from '../access/missing-access';
-import { ResendProgress } from './resend-progress';
-import { FailureTrouble } from './failure-trouble';
-import { joinSentences } from '../../text/locale';
-import { type RunDialogProps, RunDialog } from '../run-dialog';
-import { describeResendPlan, type PlanSentence } from './plan-text';
-import { useRuns, controlRun } from '../../state/actions/use-runs';
-import { useResend } from './use-resend';
-import { useThrottled } from '../../ui/use-throttled';
-import { type TypedTarget, targetOf, TargetFields, ResendFields } from './resend-fields';
-import { useMayRemove } from '../../state/sign-in/use-person';
-import { useEngine } from '../../state/engine/engine-context';
-import { useTranslation } from '../../ui/translate';
 import type { DurationMs } from '../../domain/base/time';
-import { type Run, phaseOfRun } from '../../domain/runs/run';
 import {
   type ResendSource,
   type ResendChoices,
@@ -22,7 +8,21 @@ import {
   type ResendPlan,
   type ReplayTarget,
 } from '../../domain/failures/resend';
-import { useState } from 'react';
+import { type Run, phaseOfRun } from '../../domain/runs/run';
+import { useRuns, controlRun } from '../../state/actions/use-runs';
+import { useEngine } from '../../state/engine/engine-context';
+import { useMayRemove } from '../../state/sign-in/use-person';
+import { joinSentences } from '../../text/locale';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { useThrottled } from '../../ui/use-throttled';
+import { MissingAccess } from '../access/missing-access';
+import { type RunDialogProps, RunDialog } from '../run-dialog';
+import { FailureTrouble } from './failure-trouble';
+import { describeResendPlan, type PlanSentence } from './plan-text';
+import { type TypedTarget, targetOf, TargetFields, ResendFields } from './resend-fields';
+import { ResendProgress } from './resend-progress';
+import { useResend } from './use-resend';
 
 export interface ResendDialogProps {
   /** The messages to plan for, or a run to follow and perhaps to resume. */

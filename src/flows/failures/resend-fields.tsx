@@ -1,13 +1,6 @@
-import { isPublishSubject } from '../../domain/base/subjects';
-import { Select, TextField } from '../../ui/field';
-import { joinSentences } from '../../text/locale';
-import { RadioField, CheckField } from '../../ui/choice-field';
-import { isOffered } from '../../domain/failures/agreement';
-import { describeLack } from '../../widgets/lack-text';
-import { describeDirectObstacle } from './plan-text';
 import { mayDeliverDirectly } from '../../contract/features/failures';
-import { useLack, useMayRemove } from '../../state/sign-in/use-person';
-import { useTranslation } from '../../ui/translate';
+import { isPublishSubject } from '../../domain/base/subjects';
+import { isOffered } from '../../domain/failures/agreement';
 import {
   type ResendPlan,
   type ResendChoices,
@@ -15,6 +8,13 @@ import {
   maxDirectRate,
   type ReplayTarget,
 } from '../../domain/failures/resend';
+import { useLack, useMayRemove } from '../../state/sign-in/use-person';
+import { joinSentences } from '../../text/locale';
+import { RadioField, CheckField } from '../../ui/choice-field';
+import { Select, TextField } from '../../ui/field';
+import { useTranslation } from '../../ui/translate';
+import { describeLack } from '../../widgets/lack-text';
+import { describeDirectObstacle } from './plan-text';
 interface ResendFieldsProps {
   readonly plan: ResendPlan;
   readonly choices: ResendChoices;

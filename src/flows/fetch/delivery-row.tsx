@@ -12,7 +12,6 @@ import { literal } from '../../text/literal';
 import { formatExact, formatMoment } from '../../text/locale';
 import { useTranslation, type Translate } from '../../ui/translate';
 import { useNow } from '../../ui/use-now';
-import { BodyView } from '../../widgets/messages/body-view';
 import { PreviewText } from '../../widgets/messages/preview-text';
 import { Name } from '../../widgets/name';
 import { Status } from '../../widgets/status';

@@ -22,7 +22,6 @@ import { saveFile } from '../../ui/save-file';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { Age } from '../../widgets/age';
-import { BodyView } from '../../widgets/messages/body-view';
 import { HexView } from '../../widgets/messages/hex-view';
 import { Name } from '../../widgets/name';
 import { RepublishLink } from '../publishing/republish-link';

@@ -1,13 +1,13 @@
-import type { DurationMs } from '../../domain/base/time';
-import type { AccountQueryFailure } from '../../domain/account/queries';
-import type { TrackedRef, TrackedMessage } from '../../domain/failures/tracked-message';
-import { asPoll, queries } from '../engine/queries';
-import type { Result } from '../../lib/result';
-import { useEngine } from '../engine/engine-context';
-import type { OpError } from '../../domain/session/access/errors';
-import type { FailureListing, FailureQuery, FailurePreview } from '../../domain/failures/listing';
 import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { useRef, useState } from 'react';
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { DurationMs } from '../../domain/base/time';
+import type { FailureListing, FailureQuery, FailurePreview } from '../../domain/failures/listing';
+import type { TrackedRef, TrackedMessage } from '../../domain/failures/tracked-message';
+import type { OpError } from '../../domain/session/access/errors';
+import type { Result } from '../../lib/result';
+import { useEngine } from '../engine/engine-context';
+import { asPoll, queries } from '../engine/queries';
 
 /** Between two requests for a list, and while the contents of its messages are still being read (ms). */
 const period = { listed: 2000, reading: 200 } as const;

@@ -1,14 +1,14 @@
-import { useEngine } from '../engine/engine-context';
-import type { OpError } from '../../domain/session/access/errors';
-import type { Result } from '../../lib/result';
-import { useMay } from '../sign-in/use-person';
-import { useRequest, queries } from '../engine/queries';
-import type { AccountId } from '../../domain/base/ids';
-import { type ProtobufSchemas, noSchemas, type SchemasSaved } from '../../domain/messages/protobuf/schemas';
-import type { AccountTypes } from '../../domain/messages/protobuf/read-protobuf';
-import type { DurationMs } from '../../domain/base/time';
 import { useQuery } from '@tanstack/react-query';
 import { useMemo } from 'react';
+import type { AccountId } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import type { AccountTypes } from '../../domain/messages/protobuf/read-protobuf';
+import { type ProtobufSchemas, noSchemas, type SchemasSaved } from '../../domain/messages/protobuf/schemas';
+import type { OpError } from '../../domain/session/access/errors';
+import type { Result } from '../../lib/result';
+import { useEngine } from '../engine/engine-context';
+import { useRequest, queries } from '../engine/queries';
+import { useMay } from '../sign-in/use-person';
 
 /** A colleague's change shows when a body is next opened, if this long has passed (ms). */
 const freshFor: DurationMs = 30_000;

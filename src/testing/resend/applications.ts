@@ -42,9 +42,11 @@ export class WorkerApplication {
   }
 
   handle(body: string, reply: string, message: Pick<JsMsg, 'ack' | 'nak'>): void {
-    if (body.startsWith('bad') && !this.isMended) return message.nak();
-    this.accept(body, reply);
-    return message.ack();
+    if (body.startsWith('bad') && !this.isMended) message.nak();
+    else {
+      this.accept(body, reply);
+      message.ack();
+    }
   }
 }
 

@@ -106,7 +106,8 @@ export class Outage {
   startLiveTraffic(): void {
     this.#isLive = true;
     this.#live ??= (async () => {
-      for (let n = 0; this.#isLive; n += 1) await Promise.all([this.#publish(`live-${n}`), delay(100)]);
+      let sent = 0;
+      while (this.#isLive) await Promise.all([this.#publish(`live-${sent++}`), delay(100)]);
     })();
   }
 

@@ -14,7 +14,7 @@ it('sends failed messages again at least half as fast as the CLI publishes', { t
   const [{ path }] = await Promise.all([ensureNatsCli(), buildGoWorker()]);
   const served = await startServedCluster(newestLine);
   const client = await connectNatsJs(served.cluster, 'n3');
-  onTestFinished(() => client.close().then(served.dispose));
+  onTestFinished(() => client.close().then(() => served.dispose()));
   const { user, password } = served.cluster.logins.app;
   const env = { NATS_URL: client.getServer(), NATS_USER: user, NATS_PASSWORD: password };
   const times = { cli: [] as number[], plan: [] as number[], run: [] as number[] };

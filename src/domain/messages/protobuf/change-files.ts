@@ -1,12 +1,12 @@
-import { maxDescriptorsLength, maxSchemaBytes } from './schemas';
-import { messagesOf, baseName, linkFiles } from './link-files';
-import { decodeText } from '../../../lib/unicode-text';
-import { lineNaming, parseProto } from './parse-proto';
-import { storedFiles, wellKnownFiles, filesInSet, storedText, registryOf } from './descriptor-set';
-import type { SchemaFault } from './schema-fault';
-import { type Result, err, ok } from '../../../lib/result';
 import { create } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema, type FileDescriptorProto } from '@bufbuild/protobuf/wkt';
+import { type Result, err, ok } from '../../../lib/result';
+import { decodeText } from '../../../lib/unicode-text';
+import { storedFiles, wellKnownFiles, filesInSet, storedText, registryOf } from './descriptor-set';
+import { messagesOf, baseName, linkFiles } from './link-files';
+import { lineNaming, parseProto } from './parse-proto';
+import type { SchemaFault } from './schema-fault';
+import { maxDescriptorsLength, maxSchemaBytes } from './schemas';
 
 /** A `.proto` file or a descriptor set, as a person has chosen it. */
 export type SchemaFile = Pick<File, 'name' | 'size' | 'arrayBuffer'>;
@@ -70,7 +70,11 @@ function essentialsOf(file: FileDescriptorProto): FileDescriptorProto {
   for (const [, message] of messagesOf(file)) message.extension = [];
   return create(FileDescriptorProtoSchema, {
     name: [...inPackage.split('.').filter(Boolean), baseName(file.name)].join('/'),
-    ...{ package: inPackage, syntax, dependency, messageType, enumType },
+    package: inPackage,
+    syntax,
+    dependency,
+    messageType,
+    enumType,
     ...(syntax === 'editions' && { edition }),
     ...(options?.features && { options: { features: options.features } }),
   });

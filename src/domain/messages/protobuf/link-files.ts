@@ -1,12 +1,12 @@
-import { wellKnownFiles } from './descriptor-set';
-import type { SchemaFault } from './schema-fault';
-import { type Result, err, ok } from '../../../lib/result';
+import { protoCamelCase } from '@bufbuild/protobuf/reflect';
 import {
   FieldDescriptorProto_Type as FieldType,
   type DescriptorProto,
   type FileDescriptorProto,
 } from '@bufbuild/protobuf/wkt';
-import { protoCamelCase } from '@bufbuild/protobuf/reflect';
+import { type Result, err, ok } from '../../../lib/result';
+import { wellKnownFiles } from './descriptor-set';
+import type { SchemaFault } from './schema-fault';
 
 /*
  * A browser tells the name of a chosen file, but not its place among the others, so import paths cannot be followed.

@@ -1,6 +1,3 @@
-import { isRecord } from '../../../lib/is-record';
-import type { SchemaFault } from './schema-fault';
-import { type Result, ok, err } from '../../../lib/result';
 import { create, fromJson } from '@bufbuild/protobuf';
 import {
   DescriptorProtoSchema,
@@ -17,6 +14,9 @@ import {
   type FileDescriptorProto,
 } from '@bufbuild/protobuf/wkt';
 import protobuf, { type Enum, type FieldBase, type Namespace, type ReflectionObject, type Type } from 'protobufjs';
+import { isRecord } from '../../../lib/is-record';
+import { type Result, ok, err } from '../../../lib/result';
+import type { SchemaFault } from './schema-fault';
 
 /*
  * protobufjs only parses here. Whatever else it does, even resolving a name, generates code, which the security policy
@@ -25,16 +25,21 @@ import protobuf, { type Enum, type FieldBase, type Namespace, type ReflectionObj
 
 const scalars: ReadonlyMap<string, FieldType> = new Map(
   Object.entries({
-    ...{ double: FieldType.DOUBLE, float: FieldType.FLOAT, bool: FieldType.BOOL },
-    ...{ string: FieldType.STRING, bytes: FieldType.BYTES },
-    ...{ int32: FieldType.INT32, uint32: FieldType.UINT32, sint32: FieldType.SINT32 },
-    ...{ int64: FieldType.INT64, uint64: FieldType.UINT64, sint64: FieldType.SINT64 },
-    ...{
-      fixed32: FieldType.FIXED32,
-      sfixed32: FieldType.SFIXED32,
-      fixed64: FieldType.FIXED64,
-      sfixed64: FieldType.SFIXED64,
-    },
+    double: FieldType.DOUBLE,
+    float: FieldType.FLOAT,
+    bool: FieldType.BOOL,
+    string: FieldType.STRING,
+    bytes: FieldType.BYTES,
+    int32: FieldType.INT32,
+    uint32: FieldType.UINT32,
+    sint32: FieldType.SINT32,
+    int64: FieldType.INT64,
+    uint64: FieldType.UINT64,
+    sint64: FieldType.SINT64,
+    fixed32: FieldType.FIXED32,
+    sfixed32: FieldType.SFIXED32,
+    fixed64: FieldType.FIXED64,
+    sfixed64: FieldType.SFIXED64,
   }),
 );
 
@@ -49,7 +54,11 @@ export function parseProto(name: string, text: string): Result<FileDescriptorPro
     const { messages, enums } = typesIn(inPackage === '' ? root : root.define(inPackage));
     return ok(
       create(FileDescriptorProtoSchema, {
-        ...{ name, package: inPackage, dependency: imports, messageType: messages, enumType: enums },
+        name,
+        package: inPackage,
+        dependency: imports,
+        messageType: messages,
+        enumType: enums,
         ...(syntax === '2023' || syntax === '2024' ? { syntax: 'editions', edition: editions[syntax] } : { syntax }),
       }),
     );
@@ -94,7 +103,7 @@ export function lineNaming(text: string, name: string): number | null {
   return lines.findIndex((line) => line.split(/[^\w.]+/).includes(name)) + 1 || null;
 }
 
-function typesIn({ nestedArray }: Namespace) {
+function typesIn({ nestedArray }: Pick<Namespace, 'nestedArray'>) {
   return {
     messages: nestedArray.filter((one) => one instanceof protobuf.Type).map(messageTypeOf),
     enums: nestedArray.filter((one) => one instanceof protobuf.Enum).map(enumOf),
@@ -119,11 +128,18 @@ function messageTypeOf(type: Type): DescriptorProto {
     const entry = mapEntryOf(one.name, one.keyType, one.type);
     entries.push(entry);
     return create(FieldDescriptorProtoSchema, {
-      ...{ name: one.name, jsonName: described.jsonName, number: one.id, label: Label.REPEATED, typeName: entry.name },
+      name: one.name,
+      jsonName: described.jsonName,
+      number: one.id,
+      label: Label.REPEATED,
+      typeName: entry.name,
     });
   });
   return create(DescriptorProtoSchema, {
-    ...{ name: type.name, field, nestedType: [...messages, ...entries], enumType: enums },
+    name: type.name,
+    field,
+    nestedType: [...messages, ...entries],
+    enumType: enums,
     oneofDecl: oneofs.map(({ name }) => ({ name })),
     options: featuresOf(type),
   });

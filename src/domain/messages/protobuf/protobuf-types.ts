@@ -1,9 +1,3 @@
-import { showUnknownFields, parseApartFromUnknown } from './unknown-fields';
-import { type Result, err, ok } from '../../../lib/result';
-import { shortenFloats } from './floats';
-import { fitOf } from './type-fit';
-import { wireFields } from '../bodies/protobuf-fields';
-import { storedFiles, registryOf } from './descriptor-set';
 import {
   equals,
   fromBinary,
@@ -16,6 +10,12 @@ import {
 } from '@bufbuild/protobuf';
 import { nestedTypes, reflect } from '@bufbuild/protobuf/reflect';
 import { base64Encode } from '@bufbuild/protobuf/wire';
+import { type Result, err, ok } from '../../../lib/result';
+import { wireFields } from '../bodies/protobuf-fields';
+import { storedFiles, registryOf } from './descriptor-set';
+import { shortenFloats } from './floats';
+import { fitOf } from './type-fit';
+import { showUnknownFields, parseApartFromUnknown } from './unknown-fields';
 
 /** `detail`: the library's own words. */
 export type DecodeFault =

@@ -1,11 +1,11 @@
-import { textStart, isPlainText } from '../bodies/utf8';
-import { numberedFields } from '../bodies/protobuf-fields';
+import type { JsonValue } from '@bufbuild/protobuf';
 import { err } from '../../../lib/result';
 import { maxBinaryDecodeBytes } from '../bodies/body-format';
-import { type BodyOrigin, typeByRules } from './type-rules';
-import { ProtobufTypes, type DecodeFault } from './protobuf-types';
+import { numberedFields } from '../bodies/protobuf-fields';
+import { textStart, isPlainText } from '../bodies/utf8';
+import type { DecodeFault, ProtobufTypes } from './protobuf-types';
 import type { TypeRule } from './schemas';
-import type { JsonValue } from '@bufbuild/protobuf';
+import { type BodyOrigin, typeByRules } from './type-rules';
 
 /** What an account has to read bodies with. */
 export interface AccountTypes {

@@ -1,8 +1,8 @@
-import { textOf } from '../bodies/utf8';
-import { oncePer } from '../../../lib/once-per';
-import { type WireField, maxProtobufDepth, wireFields } from '../bodies/protobuf-fields';
 import { ScalarType, type DescField, type DescMessage } from '@bufbuild/protobuf';
 import { WireType } from '@bufbuild/protobuf/wire';
+import { oncePer } from '../../../lib/once-per';
+import { type WireField, maxProtobufDepth, wireFields } from '../bodies/protobuf-fields';
+import { textOf } from '../bodies/utf8';
 
 /** How well a type explains a message, at all its levels. */
 export interface TypeFit {

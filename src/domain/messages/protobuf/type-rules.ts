@@ -1,6 +1,6 @@
 import { isSubset, isSubject } from '../../base/subjects';
-import { type TypeRule, maxRuleLength } from './schemas';
 import type { HeaderFields } from '../bodies/body-start';
+import { type TypeRule, maxRuleLength } from './schemas';
 /** What rules are matched against. */
 export interface BodyOrigin {
   readonly subject: string;

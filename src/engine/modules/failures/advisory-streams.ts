@@ -1,4 +1,3 @@
-import type { SequenceRange } from '../../../domain/messages/reading/messages';
 import { add, compare, max, subtract, type Count } from '../../../domain/base/count';
 import type { AccountId, StreamKey } from '../../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../../domain/base/time';
@@ -6,6 +5,7 @@ import type { ClusterModel, StreamModel } from '../../../domain/cluster/model/cl
 import { keepsAdvisories, type AdvisoryCursor } from '../../../domain/failures/advisory-streams';
 import { maxClockSkew } from '../../../domain/failures/follow-model';
 import { maxFailedMessages } from '../../../domain/failures/retention';
+import type { SequenceRange } from '../../../domain/messages/reading/messages';
 import { oncePer } from '../../../lib/once-per';
 import type { ModuleContext } from '../../session/module';
 

@@ -1,8 +1,8 @@
-import { Serial } from '../../../lib/serial';
 import * as v from 'valibot';
 import { anyStream } from '../../../contract/arguments/fields';
 import type { StreamKey } from '../../../domain/base/ids';
 import type { DurationMs } from '../../../domain/base/time';
+import { Serial } from '../../../lib/serial';
 import type { ModuleContext } from '../../session/module';
 import { withStorageTimeout } from '../../storage/storage-timeout';
 

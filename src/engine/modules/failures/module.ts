@@ -1,9 +1,9 @@
-import { isSettled } from '../../../domain/cluster/model/failure-state';
 import type { Commands } from '../../../commands/create-commands';
 import type { QueryingPage } from '../../../domain/account/querying-page';
 import { accountInKey, consumerPlace, type StreamKey } from '../../../domain/base/ids';
 import type { DurationMs } from '../../../domain/base/time';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { isSettled } from '../../../domain/cluster/model/failure-state';
 import { followModel } from '../../../domain/failures/follow-model';
 import type { KeepOutcome } from '../../../domain/failures/keep-stream';
 import type { FailureLedger } from '../../../domain/failures/ledger';

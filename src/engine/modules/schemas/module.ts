@@ -1,14 +1,14 @@
-import { Serial } from '../../../lib/serial';
-import { withStorageTimeout } from '../../storage/storage-timeout';
-import type { ClusterDocuments } from '../../storage/document-store';
-import { ok } from '../../../lib/result';
-import { type OpHandlers, notAvailable } from '../../serving/op-server';
-import { type EngineModule, type ModuleContext, editorOf } from '../../session/module';
-import type { AccountId } from '../../../domain/base/ids';
-import { noSchemas, type ProtobufSchemas } from '../../../domain/messages/protobuf/schemas';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import * as v from 'valibot';
+import type { AccountId } from '../../../domain/base/ids';
+import { noSchemas, type ProtobufSchemas } from '../../../domain/messages/protobuf/schemas';
+import { ok } from '../../../lib/result';
+import { Serial } from '../../../lib/serial';
+import { type OpHandlers, notAvailable } from '../../serving/op-server';
+import { type EngineModule, type ModuleContext, editorOf } from '../../session/module';
+import type { ClusterDocuments } from '../../storage/document-store';
+import { withStorageTimeout } from '../../storage/storage-timeout';
 
 const stored = v.fallback(
   v.object({

@@ -1,12 +1,12 @@
-import { PreviewText } from '../../../widgets/messages/preview-text';
-import { literal } from '../../../text/literal';
-import { readAsProtobuf, isLikelyProtobuf } from '../../../domain/messages/protobuf/read-protobuf';
-import { wholeFieldsOf } from '../../../domain/messages/bodies/protobuf-fields';
-import { useSchemas } from '../../../state/messages/use-schemas';
-import { useTranslation } from '../../../ui/translate';
-import type { BodyStart } from '../../../domain/messages/bodies/body-start';
-import type { AccountId } from '../../../domain/base/ids';
 import { useMemo, type ReactNode } from 'react';
+import type { AccountId } from '../../../domain/base/ids';
+import type { BodyStart } from '../../../domain/messages/bodies/body-start';
+import { wholeFieldsOf } from '../../../domain/messages/bodies/protobuf-fields';
+import { readAsProtobuf, isLikelyProtobuf } from '../../../domain/messages/protobuf/read-protobuf';
+import { useSchemas } from '../../../state/messages/use-schemas';
+import { literal } from '../../../text/literal';
+import { useTranslation } from '../../../ui/translate';
+import { PreviewText } from '../../../widgets/messages/preview-text';
 
 interface BodyPreviewProps {
   readonly account: AccountId;

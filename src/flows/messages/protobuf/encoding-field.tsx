@@ -1,17 +1,17 @@
-import { Chip } from '../../../ui/chip';
-import { Name } from '../../../widgets/name';
-import { Button } from '../../../ui/button';
-import { readAsProtobuf, isLikelyProtobuf } from '../../../domain/messages/protobuf/read-protobuf';
-import { joinSentences } from '../../../text/locale';
-import { Select } from '../../../ui/field';
-import { formatBytes } from '../../../text/format';
-import { type BodyOrigin, typeByRules } from '../../../domain/messages/protobuf/type-rules';
-import { shorten, literal } from '../../../text/literal';
-import { useSchemas } from '../../../state/messages/use-schemas';
-import { useTranslation } from '../../../ui/translate';
-import { type Result, err } from '../../../lib/result';
-import type { AccountId } from '../../../domain/base/ids';
 import { useMemo } from 'react';
+import type { AccountId } from '../../../domain/base/ids';
+import { readAsProtobuf, isLikelyProtobuf } from '../../../domain/messages/protobuf/read-protobuf';
+import { type BodyOrigin, typeByRules } from '../../../domain/messages/protobuf/type-rules';
+import { type Result, err } from '../../../lib/result';
+import { useSchemas } from '../../../state/messages/use-schemas';
+import { formatBytes } from '../../../text/format';
+import { shorten, literal } from '../../../text/literal';
+import { joinSentences } from '../../../text/locale';
+import { Button } from '../../../ui/button';
+import { Chip } from '../../../ui/chip';
+import { Select } from '../../../ui/field';
+import { useTranslation } from '../../../ui/translate';
+import { Name } from '../../../widgets/name';
 
 /** The bytes of a text that is sent as a Protobuf type, or why it cannot be. `null`: it is sent as text. */
 export function useEncoded(account: AccountId, type: string, text: string): Result<Uint8Array, string> | null {

@@ -1,11 +1,11 @@
-import { BodyView } from '../../../widgets/messages/body-view';
-import { TypeChoice } from './type-choice';
+import { useMemo, useState } from 'react';
+import type { AccountId } from '../../../domain/base/ids';
 import { valueLines } from '../../../domain/messages/bodies/value-lines';
 import { readAsProtobuf, isLikelyProtobuf } from '../../../domain/messages/protobuf/read-protobuf';
-import { useSchemas } from '../../../state/messages/use-schemas';
-import type { AccountId } from '../../../domain/base/ids';
 import type { BodyOrigin } from '../../../domain/messages/protobuf/type-rules';
-import { useMemo, useState } from 'react';
+import { useSchemas } from '../../../state/messages/use-schemas';
+import { BodyView } from '../../../widgets/messages/body-view';
+import { TypeChoice } from './type-choice';
 
 interface MessageBodyProps extends BodyOrigin {
   readonly account: AccountId;
@@ -24,7 +24,16 @@ export function MessageBody({ account, subject, headers, body }: MessageBodyProp
   const contentType = headers.find(([name]) => name.toLowerCase() === 'content-type')?.[1] ?? '';
   const isCertain = chosen !== null || (reading.type !== null && !reading.isGuess);
   const isLikely = isLikelyProtobuf(reading, body) || (reading.json !== null && /protobuf/i.test(contentType));
-  const controls = <TypeChoice {...{ account, subject, schemas, reading, chosen }} onChoose={choose} />;
+  const controls = (
+    <TypeChoice
+      account={account}
+      subject={subject}
+      schemas={schemas}
+      reading={reading}
+      chosen={chosen}
+      onChoose={choose}
+    />
+  );
   return (
     <BodyView
       body={body}

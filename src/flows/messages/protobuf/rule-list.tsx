@@ -1,17 +1,17 @@
-import { fullName } from '../../../text/name-label';
-import { withLabel } from '../../../text/locale';
-import { Name } from '../../../widgets/name';
-import { Button, IconButton } from '../../../ui/button';
-import { literal } from '../../../text/literal';
-import { Select, TextField } from '../../../ui/field';
-import { isValidRule } from '../../../domain/messages/protobuf/type-rules';
-import { ok } from '../../../lib/result';
-import { useTranslation } from '../../../ui/translate';
-import { type TypeRule, maxTypeRules } from '../../../domain/messages/protobuf/schemas';
-import type { SchemaChanges } from './use-schema-change';
-import type { AccountSchemas } from '../../../state/messages/use-schemas';
 import { X } from 'lucide-react';
 import { useState } from 'react';
+import { type TypeRule, maxTypeRules } from '../../../domain/messages/protobuf/schemas';
+import { isValidRule } from '../../../domain/messages/protobuf/type-rules';
+import { ok } from '../../../lib/result';
+import type { AccountSchemas } from '../../../state/messages/use-schemas';
+import { literal } from '../../../text/literal';
+import { withLabel } from '../../../text/locale';
+import { fullName } from '../../../text/name-label';
+import { Button, IconButton } from '../../../ui/button';
+import { Select, TextField } from '../../../ui/field';
+import { useTranslation } from '../../../ui/translate';
+import { Name } from '../../../widgets/name';
+import type { SchemaChanges } from './use-schema-change';
 
 interface RuleListProps {
   readonly schemas: AccountSchemas;

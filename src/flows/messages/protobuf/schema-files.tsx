@@ -1,13 +1,13 @@
-import { fullName } from '../../../text/name-label';
-import { IconButton, Button } from '../../../ui/button';
-import { Name } from '../../../widgets/name';
-import { useTranslation } from '../../../ui/translate';
-import type { SchemaChanges } from './use-schema-change';
-import { ProtobufTypes } from '../../../domain/messages/protobuf/protobuf-types';
-import type { SchemaFault } from '../../../domain/messages/protobuf/schema-fault';
-import { type Result, ok } from '../../../lib/result';
 import { X } from 'lucide-react';
 import { useRef } from 'react';
+import type { ProtobufTypes } from '../../../domain/messages/protobuf/protobuf-types';
+import type { SchemaFault } from '../../../domain/messages/protobuf/schema-fault';
+import { type Result, ok } from '../../../lib/result';
+import { fullName } from '../../../text/name-label';
+import { IconButton, Button } from '../../../ui/button';
+import { useTranslation } from '../../../ui/translate';
+import { Name } from '../../../widgets/name';
+import type { SchemaChanges } from './use-schema-change';
 
 const loadCompiler = () => import('../../../domain/messages/protobuf/change-files');
 

@@ -1,7 +1,7 @@
-import { Button } from '../../../ui/button';
-import { useOpenCommand } from '../../open-command';
-import { useTranslation } from '../../../ui/translate';
 import type { AccountId } from '../../../domain/base/ids';
+import { Button } from '../../../ui/button';
+import { useTranslation } from '../../../ui/translate';
+import { useOpenCommand } from '../../open-command';
 export function SchemasButton({ account }: { readonly account: AccountId }) {
   const { t } = useTranslation();
   const open = useOpenCommand();

@@ -1,15 +1,15 @@
+import type { AccountId } from '../../../domain/base/ids';
+import type { TypeRule } from '../../../domain/messages/protobuf/schemas';
+import { useAccountNames } from '../../../state/account/use-account-names';
+import { useSchemas } from '../../../state/messages/use-schemas';
+import { fullName } from '../../../text/name-label';
+import { Button } from '../../../ui/button';
+import { Dialog } from '../../../ui/dialog';
+import { Notice } from '../../../ui/notice';
+import { useTranslation } from '../../../ui/translate';
 import { RuleList } from './rule-list';
 import { SchemaFiles } from './schema-files';
-import { Notice } from '../../../ui/notice';
-import { Button } from '../../../ui/button';
-import { fullName } from '../../../text/name-label';
-import { Dialog } from '../../../ui/dialog';
 import { useSchemaChange } from './use-schema-change';
-import { useSchemas } from '../../../state/messages/use-schemas';
-import { useAccountNames } from '../../../state/account/use-account-names';
-import { useTranslation } from '../../../ui/translate';
-import type { TypeRule } from '../../../domain/messages/protobuf/schemas';
-import type { AccountId } from '../../../domain/base/ids';
 interface SchemasDialogProps {
   readonly account: AccountId;
   readonly rule: TypeRule | undefined;

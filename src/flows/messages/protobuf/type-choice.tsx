@@ -1,13 +1,13 @@
-import { Button } from '../../../ui/button';
-import { Chip } from '../../../ui/chip';
-import { literal, shorten } from '../../../text/literal';
-import { Select } from '../../../ui/field';
-import { useMay } from '../../../state/sign-in/use-person';
-import { useOpenCommand } from '../../open-command';
-import { useTranslation } from '../../../ui/translate';
+import type { AccountId } from '../../../domain/base/ids';
 import type { ProtobufReading } from '../../../domain/messages/protobuf/read-protobuf';
 import type { AccountSchemas } from '../../../state/messages/use-schemas';
-import type { AccountId } from '../../../domain/base/ids';
+import { useMay } from '../../../state/sign-in/use-person';
+import { literal, shorten } from '../../../text/literal';
+import { Button } from '../../../ui/button';
+import { Chip } from '../../../ui/chip';
+import { Select } from '../../../ui/field';
+import { useTranslation } from '../../../ui/translate';
+import { useOpenCommand } from '../../open-command';
 interface TypeChoiceProps {
   readonly account: AccountId;
   readonly subject: string;

@@ -1,16 +1,16 @@
-import { formatBytes } from '../../../text/format';
-import { withLabel, formatList } from '../../../text/locale';
-import { shorten, literal } from '../../../text/literal';
-import type { Translate } from '../../../text/translator';
-import { Notice } from '../../../ui/notice';
-import { describeQueryFailure } from '../../account/failure-text';
+import { useState } from 'react';
+import type { AccountId } from '../../../domain/base/ids';
 import type { SchemaFault } from '../../../domain/messages/protobuf/schema-fault';
+import type { ProtobufSchemas } from '../../../domain/messages/protobuf/schemas';
 import type { Result } from '../../../lib/result';
 import { useSaveSchemas } from '../../../state/messages/use-schemas';
+import { formatBytes } from '../../../text/format';
+import { shorten, literal } from '../../../text/literal';
+import { withLabel, formatList } from '../../../text/locale';
+import type { Translate } from '../../../text/translator';
+import { Notice } from '../../../ui/notice';
 import { useTranslation } from '../../../ui/translate';
-import type { AccountId } from '../../../domain/base/ids';
-import type { ProtobufSchemas } from '../../../domain/messages/protobuf/schemas';
-import { useState } from 'react';
+import { describeQueryFailure } from '../../account/failure-text';
 
 type SchemaChange = Partial<Omit<ProtobufSchemas, 'revision'>>;
 
@@ -38,7 +38,7 @@ export function useSchemaChange(account: AccountId, stored: ProtobufSchemas | nu
       <Notice tone="warn" title={<span className="wrap-anywhere">{problem}</span>} announce />
     ),
     /** Resolves with whether the change is saved. */
-    async change(make: Parameters<typeof attempt>[1]): Promise<boolean> {
+    change: async (make: Parameters<typeof attempt>[1]): Promise<boolean> => {
       if (stored === null) return false;
       setBusy(true);
       // The parser is loaded on demand, which can fail.

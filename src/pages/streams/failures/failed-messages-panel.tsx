@@ -1,15 +1,15 @@
-import { FailureCoverage } from './failure-coverage';
-import { FailureList } from './failure-list';
+import { accountInKey } from '../../../domain/base/ids';
+import type { ConsumerModel } from '../../../domain/cluster/model/cluster-model';
+import { totalOf } from '../../../domain/failures/listing';
+import { useAdvisoryCoverage } from '../../../state/cluster/use-activity';
+import { useClusterKey } from '../../../state/use-page-search';
 import { paths } from '../../../text/paths';
 import { Panel } from '../../../ui/panel';
-import { totalOf } from '../../../domain/failures/listing';
-import { useLosesFailures, KeepingNotes } from './keeping-notes';
-import { useAdvisoryCoverage } from '../../../state/cluster/use-activity';
-import { accountInKey } from '../../../domain/base/ids';
-import { useFailureView } from './use-failure-view';
-import { useClusterKey } from '../../../state/use-page-search';
 import { useTranslation } from '../../../ui/translate';
-import type { ConsumerModel } from '../../../domain/cluster/model/cluster-model';
+import { FailureCoverage } from './failure-coverage';
+import { FailureList } from './failure-list';
+import { useLosesFailures, KeepingNotes } from './keeping-notes';
+import { useFailureView } from './use-failure-view';
 /** The failed messages of one consumer. Without any, it shows only if failures would go unnoticed or be removed. */
 export function FailedMessagesPanel({ consumer }: { readonly consumer: ConsumerModel }) {
   const { t } = useTranslation();

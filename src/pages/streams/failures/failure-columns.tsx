@@ -1,21 +1,21 @@
-import { useFlows } from '../../../state/flows';
-import type { NameKind } from '../../../ui/names/name-scope';
-import { Button } from '../../../ui/button';
-import { exportedTime } from '../../../widgets/exported';
-import { When } from '../../../widgets/activity/when';
-import { PreviewText } from '../../../widgets/messages/preview-text';
-import { Name } from '../../../widgets/name';
-import { paths } from '../../../text/paths';
-import { useAccountNames } from '../../../state/account/use-account-names';
-import { useClusterKey } from '../../../state/use-page-search';
 import { streamPlace, consumerPlace } from '../../../domain/base/ids';
-import { formatCount, unknownText } from '../../../text/format';
-import { failureStatus, describeReason, describeHandling } from '../../../widgets/failure-text';
-import { Status } from '../../../widgets/status';
-import type { Column } from '../../../ui/data-table/column';
-import type { Translate } from '../../../text/translator';
 import type { FailurePreview } from '../../../domain/failures/listing';
 import type { TrackedMessage } from '../../../domain/failures/tracked-message';
+import { useAccountNames } from '../../../state/account/use-account-names';
+import { useFlows } from '../../../state/flows';
+import { useClusterKey } from '../../../state/use-page-search';
+import { formatCount, unknownText } from '../../../text/format';
+import { paths } from '../../../text/paths';
+import type { Translate } from '../../../text/translator';
+import { Button } from '../../../ui/button';
+import type { Column } from '../../../ui/data-table/column';
+import type { NameKind } from '../../../ui/names/name-scope';
+import { When } from '../../../widgets/activity/when';
+import { exportedTime } from '../../../widgets/exported';
+import { failureStatus, describeReason, describeHandling } from '../../../widgets/failure-text';
+import { PreviewText } from '../../../widgets/messages/preview-text';
+import { Name } from '../../../widgets/name';
+import { Status } from '../../../widgets/status';
 /** A listed message, with its contents once they have been read. */
 export interface FailureRow {
   readonly message: TrackedMessage;

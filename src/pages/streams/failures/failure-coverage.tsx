@@ -1,16 +1,16 @@
-import { literal } from '../../../text/literal';
-import { nameList } from '../../../text/name-list';
+import type { AdvisoryCoverage } from '../../../domain/actions/audit/advisory-coverage';
 import { streamPlace } from '../../../domain/base/ids';
-import type { Translate } from '../../../text/translator';
-import { joinSentences, formatMoment, formatList } from '../../../text/locale';
+import { type FailureListing, totalOf } from '../../../domain/failures/listing';
 import { maxFailedMessages } from '../../../domain/failures/retention';
-import { Notice } from '../../../ui/notice';
-import { CoverageNotice } from '../../../widgets/activity/coverage-notice';
 import { useAccessHref } from '../../../state/account/use-access-href';
 import { useAccountNames } from '../../../state/account/use-account-names';
+import { literal } from '../../../text/literal';
+import { joinSentences, formatMoment, formatList } from '../../../text/locale';
+import { nameList } from '../../../text/name-list';
+import type { Translate } from '../../../text/translator';
+import { Notice } from '../../../ui/notice';
 import { useTranslation } from '../../../ui/translate';
-import { type FailureListing, totalOf } from '../../../domain/failures/listing';
-import type { AdvisoryCoverage } from '../../../domain/actions/audit/advisory-coverage';
+import { CoverageNotice } from '../../../widgets/activity/coverage-notice';
 /** So many of the latest are named. */
 const maxNamedGaps = 3;
 

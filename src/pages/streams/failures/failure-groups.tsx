@@ -1,17 +1,17 @@
-import { exportedTime } from '../../../widgets/exported';
-import { When } from '../../../widgets/activity/when';
-import { formatCount } from '../../../text/format';
-import type { Column } from '../../../ui/data-table/column';
-import { useAccountNames } from '../../../state/account/use-account-names';
-import { useTranslation } from '../../../ui/translate';
-import type { FailureListing, FailureGrouping } from '../../../domain/failures/listing';
-import { type DataTableProps, DataTable } from '../../../ui/data-table/data-table';
-import { consumerPlace, streamPlace, accountInKey } from '../../../domain/base/ids';
-import { literal } from '../../../text/literal';
-import { describeReason } from '../../../widgets/failure-text';
-import type { Translate } from '../../../text/translator';
-import type { FailedMessageGroup } from '../../../domain/failures/listing';
 import { useMemo } from 'react';
+import { consumerPlace, streamPlace, accountInKey } from '../../../domain/base/ids';
+import type { FailureListing, FailureGrouping } from '../../../domain/failures/listing';
+import type { FailedMessageGroup } from '../../../domain/failures/listing';
+import { useAccountNames } from '../../../state/account/use-account-names';
+import { formatCount } from '../../../text/format';
+import { literal } from '../../../text/literal';
+import type { Translate } from '../../../text/translator';
+import type { Column } from '../../../ui/data-table/column';
+import { type DataTableProps, DataTable } from '../../../ui/data-table/data-table';
+import { useTranslation } from '../../../ui/translate';
+import { When } from '../../../widgets/activity/when';
+import { exportedTime } from '../../../widgets/exported';
+import { describeReason } from '../../../widgets/failure-text';
 
 export type Narrowing = FailedMessageGroup['by'];
 

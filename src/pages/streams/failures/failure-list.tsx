@@ -1,13 +1,13 @@
-import { EmptyState } from '../../../ui/empty-state';
+import { accountInKey } from '../../../domain/base/ids';
+import { type FailureListing, maxListedFailures } from '../../../domain/failures/listing';
+import { useFlows } from '../../../state/flows';
 import { Button } from '../../../ui/button';
+import { EmptyState } from '../../../ui/empty-state';
+import { useTranslation } from '../../../ui/translate';
 import { Age } from '../../../widgets/age';
 import { FailureGroups } from './failure-groups';
 import { FailureTable } from './failure-table';
-import { accountInKey } from '../../../domain/base/ids';
 import { FailureToolbar } from './failure-toolbar';
-import { useFlows } from '../../../state/flows';
-import { useTranslation } from '../../../ui/translate';
-import { type FailureListing, maxListedFailures } from '../../../domain/failures/listing';
 import type { FailureView } from './use-failure-view';
 interface FailureListProps {
   readonly view: FailureView;

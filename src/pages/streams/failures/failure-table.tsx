@@ -1,11 +1,11 @@
-import type { TrackedMessage } from '../../../domain/failures/tracked-message';
-import { useFlows } from '../../../state/flows';
-import { useTranslation } from '../../../ui/translate';
-import type { FailureListing } from '../../../domain/failures/listing';
-import { type DataTableProps, DataTable } from '../../../ui/data-table/data-table';
-import { trackedKey, useFailurePreviews } from '../../../state/cluster/use-failures';
-import { type FailureRow, failureColumns } from './failure-columns';
 import { useMemo, useState } from 'react';
+import type { FailureListing } from '../../../domain/failures/listing';
+import type { TrackedMessage } from '../../../domain/failures/tracked-message';
+import { trackedKey, useFailurePreviews } from '../../../state/cluster/use-failures';
+import { useFlows } from '../../../state/flows';
+import { type DataTableProps, DataTable } from '../../../ui/data-table/data-table';
+import { useTranslation } from '../../../ui/translate';
+import { type FailureRow, failureColumns } from './failure-columns';
 
 const rowKey = ({ message }: FailureRow) => trackedKey(message);
 const rowData = ({ message }: FailureRow) => ({

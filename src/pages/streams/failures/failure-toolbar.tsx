@@ -1,17 +1,17 @@
+import { X } from 'lucide-react';
+import { failureStates } from '../../../domain/cluster/model/failure-state';
+import { type FailureListing, failureGroupings, totalOf } from '../../../domain/failures/listing';
+import { useFlows } from '../../../state/flows';
+import { formatCount } from '../../../text/format';
+import { shorten } from '../../../text/literal';
+import { withLabel } from '../../../text/locale';
+import { Button } from '../../../ui/button';
 import { Select } from '../../../ui/field';
 import { FilterField } from '../../../ui/filter-field';
-import { Button } from '../../../ui/button';
-import { describeNarrowing } from './failure-groups';
-import { shorten } from '../../../text/literal';
 import { Segmented } from '../../../ui/segmented';
-import { formatCount } from '../../../text/format';
-import { withLabel } from '../../../text/locale';
-import { failureStates } from '../../../domain/cluster/model/failure-state';
-import { useFlows } from '../../../state/flows';
 import { useTranslation } from '../../../ui/translate';
-import { type FailureListing, failureGroupings, totalOf } from '../../../domain/failures/listing';
+import { describeNarrowing } from './failure-groups';
 import type { FailureView } from './use-failure-view';
-import { X } from 'lucide-react';
 
 interface FailureToolbarProps {
   readonly view: FailureView;

@@ -1,20 +1,20 @@
-import { KeepingNotes } from './keeping-notes';
-import { FailureList } from './failure-list';
-import { TableSkeleton } from '../../../ui/data-table/table-skeleton';
-import { describeServiceRefusal } from '../../../widgets/service-refusal';
-import { Notice } from '../../../ui/notice';
-import { coverageStateOf, FailureCoverage } from './failure-coverage';
-import { useAdvisoryCoverage } from '../../../state/cluster/use-activity';
-import { AccountFilter } from '../../../widgets/account-filter';
-import { Button } from '../../../ui/button';
-import { PlaceLink } from './failure-columns';
-import { Page } from '../../../ui/page';
-import { useCluster } from '../../../state/cluster/use-rows';
-import { useTranslation } from '../../../ui/translate';
-import { accountId, streamKey, domainName, streamName, consumerKey, consumerName } from '../../../domain/base/ids';
-import { type FailureScope, useFailureView } from './use-failure-view';
-import { searchText, usePageSearch } from '../../../state/use-page-search';
 import * as v from 'valibot';
+import { accountId, streamKey, domainName, streamName, consumerKey, consumerName } from '../../../domain/base/ids';
+import { useAdvisoryCoverage } from '../../../state/cluster/use-activity';
+import { useCluster } from '../../../state/cluster/use-rows';
+import { searchText, usePageSearch } from '../../../state/use-page-search';
+import { Button } from '../../../ui/button';
+import { TableSkeleton } from '../../../ui/data-table/table-skeleton';
+import { Notice } from '../../../ui/notice';
+import { Page } from '../../../ui/page';
+import { useTranslation } from '../../../ui/translate';
+import { AccountFilter } from '../../../widgets/account-filter';
+import { describeServiceRefusal } from '../../../widgets/service-refusal';
+import { PlaceLink } from './failure-columns';
+import { coverageStateOf, FailureCoverage } from './failure-coverage';
+import { FailureList } from './failure-list';
+import { KeepingNotes } from './keeping-notes';
+import { type FailureScope, useFailureView } from './use-failure-view';
 
 const search = v.object({
   account: searchText(''),

@@ -1,11 +1,11 @@
-import { useFailures, trackedKey, refOf } from '../../../state/cluster/use-failures';
-import { maxSearchTextLength } from '../../../domain/messages/reading/message-search';
-import { useThrottled } from '../../../ui/use-throttled';
-import type { TrackedRef } from '../../../domain/failures/tracked-message';
-import type { DurationMs } from '../../../domain/base/time';
-import type { Narrowing } from './failure-groups';
-import { type FailureFilter, type FailureGrouping, allFailures } from '../../../domain/failures/listing';
 import { useCallback, useMemo, useState } from 'react';
+import type { DurationMs } from '../../../domain/base/time';
+import { type FailureFilter, type FailureGrouping, allFailures } from '../../../domain/failures/listing';
+import type { TrackedRef } from '../../../domain/failures/tracked-message';
+import { maxSearchTextLength } from '../../../domain/messages/reading/message-search';
+import { useFailures, trackedKey, refOf } from '../../../state/cluster/use-failures';
+import { useThrottled } from '../../../ui/use-throttled';
+import type { Narrowing } from './failure-groups';
 
 /** The messages that a list is about, whatever a person narrows it to. */
 export type FailureScope = Partial<Pick<FailureFilter, 'account' | 'stream' | 'consumer' | 'run'>>;
