@@ -24,13 +24,13 @@ afterEach(() => {
   engine.close();
 });
 
-/** Returns the requests sent to the engine. */
+/** Returns the account queries sent to the engine. */
 function show(): readonly unknown[] {
   const asked: unknown[] = [];
   engine = new EngineClient(
     () => ({
       post: (message) => {
-        if (message.type === 'req') asked.push(message.args);
+        if (message.type === 'req' && message.op === 'accountQuery') asked.push(message.args);
       },
       close: () => undefined,
     }),

@@ -1,12 +1,12 @@
 // @vitest-environment jsdom
 import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } from '@tanstack/react-router';
 import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
-import { afterEach, beforeAll, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, useStore } from 'zustand';
 import type { StreamFacts } from '../../domain/messages/reading/messages';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { err, ok } from '../../lib/result';
-import type { EngineClient } from '../../state/engine/engine-client';
+import { EngineClient } from '../../state/engine/engine-client';
 import { EngineProvider } from '../../state/engine/engine-context';
 import { queries } from '../../state/engine/queries';
 import { loadEnglishMessages } from '../../testing/messages';
@@ -37,7 +37,8 @@ async function show() {
       ok(stream.isUp ? ok(name === 'sequenceAt' ? found : { state: state() }) : err({ kind: 'silent' })),
     );
   };
-  const client = { visible: () => undefined, request } as unknown as EngineClient;
+  const client = Object.assign(new EngineClient(() => ({ post: vi.fn(), close: vi.fn() }), 'b'), { request });
+  onTestFinished(() => client.close());
   const onSave = vi.fn();
   const poll = createStore(() => ({ state: state(), isStale: false }));
   const Form = () => (

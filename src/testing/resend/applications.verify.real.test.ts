@@ -3,7 +3,7 @@ import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { buildGoWorker, connectNatsJs, type WorkerKind } from './applications';
 import { firstLeader, Outage, type OutageCase } from './outage';
-import { startServedCluster, type ServedCluster } from './served-cluster';
+import { startServedCluster, type ResendLab } from './served-cluster';
 
 const go = { pull: { library: 'nats.go', style: 'consume' }, push: { library: 'nats.go', style: 'push' } } as const;
 const js = { pull: { library: 'nats.js', style: 'consume' }, push: { library: 'nats.js', style: 'push' } } as const;
@@ -129,7 +129,7 @@ describeLines('2.11')('applications on nats-server %s', (line) => {
 });
 
 /** Resolves when each run has got further and one has just sent a message, so that a kill finds others on their way. */
-async function untilSending(served: ServedCluster, outages: readonly Outage[]): Promise<void> {
+async function untilSending(served: ResendLab, outages: readonly Outage[]): Promise<void> {
   const sent = ({ worker }: Outage) => [...worker.accepted.keys()].filter((body) => body.startsWith('bad')).length;
   const before = outages.map(sent);
   await waitFor(() => outages.every((one, index) => sent(one) > before[index]!), { what: 'progress', intervalMs: 5 });

@@ -9,7 +9,7 @@ import { allFailures } from '../../domain/failures/listing';
 import type { TrackedRef } from '../../domain/failures/tracked-message';
 import { startWorker, type WorkerApplication, type WorkerKind } from './applications';
 import { failuresOf, isOfferKnown } from './resend-steps';
-import type { ServedCluster } from './served-cluster';
+import type { ResendLab } from './served-cluster';
 
 export type OutageCase = WorkerKind & {
   readonly retention: 'limits' | 'interest' | 'workqueue';
@@ -44,7 +44,7 @@ export class Outage {
   #dismissed = 0;
 
   constructor(
-    private readonly served: ServedCluster,
+    private readonly served: ResendLab,
     private readonly client: NatsConnection,
     readonly name: string,
     readonly kind: OutageCase,

@@ -10,7 +10,7 @@ import { buildName, ensureBuild, serviceBuild } from '../../../scripts/setup/bui
 import { openServicePage } from '../service-page';
 import { resendSteps, type CallOperation } from './resend-steps';
 
-export type ServedCluster = Awaited<ReturnType<typeof startServedCluster>>;
+export type ResendLab = Awaited<ReturnType<typeof startServedCluster>>;
 
 /** Three servers, the built service with a user of the account `APP`, and a page's socket to that service. */
 export async function startServedCluster(line: Line) {
