@@ -67,6 +67,7 @@ const domainFolders = [
   ...within('actions', 'rules maintenance expected'),
   ...within('messages', 'bodies protobuf reading'),
   'publishing',
+  'live-subjects',
   'buckets',
   'backups',
   'account',

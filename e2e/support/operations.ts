@@ -222,6 +222,12 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     'query:subjects': query('subjects', { stream, ...list }, 'label'),
     'query:rollupPlan': query('rollupPlan', { stream, subject, headers: [['Nats-Rollup', 'sub']] }, 'basis'),
     'query:publish': query('publish', { stream, publication }, 'duplicate: false'),
+    'query:request': query(
+      'request',
+      { account, subject: 'unserved', headers: [], body: new Uint8Array(), wait: 1000 },
+      'took',
+    ),
+    'query:trace': query('trace', { account, subject: 'unserved' }, 'kind'),
     'query:fetchNext': query('fetchNext', { consumer, batch: 1, wait: 5000, group: null }, "end: 'complete'"),
     'query:settle': query('settle', { consumer, reply: targets.reply, verdict: { kind: 'acknowledge' } }),
     'query:keyWrite': query('keyWrite', {

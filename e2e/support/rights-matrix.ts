@@ -64,6 +64,7 @@ function jobs({ stream, bucket, store, object }: Targets): Record<JobRequest['ki
   const emptyFile = new ExtData(extension.file, new Codec().encode([1, 0, 0]));
   return {
     keys: { stream: bucket, filter: '>' },
+    watch: { account: stream.split('\n')[1], subject: 'unwatched', duration: 0 },
     download: { stream: store, entry: object, name: 'object' },
     backup: { stream, consumers: true, check: false },
     publishMany: { stream, subject: 'shared.series', body: '', headers: [], id: null, from: 1, count: 1, every: 0 },

@@ -90,6 +90,7 @@ export function makeRouter(Root: () => ReactNode, history: RouterHistory = creat
     at('/c/$cluster/failed', () => <pages.FailuresPage />),
     at('/c/$cluster/expected', aboutCluster(pages.ExpectedPage, { isForAccount: true })),
     at('/c/$cluster/streams', () => <pages.StreamsPage />),
+    at('/c/$cluster/subject', () => flow('LiveSubjects', {})),
     at(ofStream, StreamOverview),
     ...streamTabs
       .slice(1)

@@ -16,6 +16,7 @@ import { expectedContract } from './features/expected';
 import { failuresContract } from './features/failures';
 import { historyContract } from './features/history';
 import { jobsContract } from './features/jobs';
+import { liveSubjectsContract } from './features/live-subjects';
 import { messagesContract } from './features/messages';
 import { publishingContract } from './features/publishing';
 import { restoreContract } from './features/restore';
@@ -40,6 +41,7 @@ export const contract = {
   ...failuresContract,
   ...historyContract,
   ...jobsContract,
+  ...liveSubjectsContract,
   ...messagesContract,
   ...publishingContract,
   ...restoreContract,

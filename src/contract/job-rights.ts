@@ -7,6 +7,7 @@ export const jobAccess = ofAccount('operator', 'messages', 'publish', 'stream-cr
 
 const scopeOf: Readonly<Record<JobRequest['kind'], Scope>> = {
   keys: 'messages',
+  watch: 'messages',
   download: 'messages',
   backup: 'messages',
   publishMany: 'publish',

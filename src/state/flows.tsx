@@ -68,6 +68,8 @@ export interface Flows {
   readonly ClientActions?: ComponentType<{ readonly client: Client }>;
   /** Publishes to a stream over its account's own connection. */
   readonly StreamPublish?: ComponentType<{ readonly stream: StreamKey }>;
+  /** Watches a subject, sends it a request, or traces it. */
+  readonly LiveSubjects?: ComponentType;
   /** Fetches a consumer's next messages, each to be acknowledged manually. */
   readonly ConsumerFetch?: ComponentType<{ readonly consumer: ConsumerKey }>;
   readonly FailedMessageDialog?: ComponentType<{ readonly failure: TrackedMessage; readonly onClose: () => void }>;
@@ -156,6 +158,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   SaveExpected: asks('editExpected'),
   ExpectedAssetActions: asks('editExpected'),
   StreamPublish: asks('query:publish'),
+  LiveSubjects: asks('query:message', 'query:request'),
   ConsumerFetch: asks('query:fetchNext'),
   ConsumerFetchScreen: asks('query:fetchNext'),
   FailedMessageDialog: asks('query:message'),

@@ -157,7 +157,7 @@ export function pull(
     const take = (message: Msg) => {
       const status = statusOf(message);
       if (status === null) {
-        messages.push(read(message));
+        messages.push(readMessage(message));
         if (messages.length === batch) end({ kind: 'complete' });
       } else if (status.code === 503) end({ kind: 'noResponders' });
       // 100 is a heartbeat.
@@ -228,7 +228,7 @@ export function statusOf(message: Msg): { readonly code: number; readonly text: 
   return code === 0 ? null : { code, text: headers?.description ?? '' };
 }
 
-function read(message: Msg): PulledMessage {
+export function readMessage(message: Msg): PulledMessage {
   const { subject, reply = '', data } = message;
   const headers = headersOf(message);
   if (headers === undefined) return { subject, reply, headers: [], body: data };

@@ -139,6 +139,10 @@ export class ReconnectingTransport implements Transport {
     return build(...this.#options.inboxPrefix, randomId());
   }
 
+  dialAnother(signal: AbortSignal): ReturnType<Dial> | undefined {
+    return this.#keeper.dialAnother(signal);
+  }
+
   redial(): void {
     this.#keeper.redial();
   }

@@ -99,6 +99,12 @@ export class Reconnector {
     this.#link?.drop();
   }
 
+  /** A second link to the current server, which is not kept up. `undefined`: there is no first one. */
+  dialAnother(signal: AbortSignal): ReturnType<Dial> | undefined {
+    if (this.#link === null) return undefined;
+    return this.#dial(this.#link.server.url, { timeoutMs: this.options.slowDialTimeoutMs, signal });
+  }
+
   /** Dials with other credentials from now on, and replaces the link while it is still up. A refusal changes nothing. */
   async renew(dial: Dial): Promise<Result<null, LinkProblem>> {
     const [old, before] = [this.#link, this.#dial];

@@ -43,6 +43,8 @@ export interface Transport {
   subscribe(subject: Subject, handler: SubscriptionHandler): Unsubscribe;
   /** Creates a new reply subject. */
   inbox(): Subject;
+  /** Opens one more socket to the current server, as the same user. It never reconnects, and its caller drops it. */
+  readonly dialAnother?: (signal: AbortSignal) => Promise<Result<ServerLink, LinkProblem>> | undefined;
   /** Drops the current socket and tries the next URL immediately. For a server that responds only to PING. */
   redial(): void;
   /**

@@ -60,6 +60,7 @@ const flows: Required<Flows> = {
   WebhookTest: part(async () => (await import('../../flows/webhook-test')).WebhookTest),
   ConsumerFetchScreen: screen(async () => (await import('../../flows/fetch/fetch-screen')).FetchScreen),
   KeyValueBucket: screen(async () => (await import('../../flows/buckets/keys-screen')).KeysScreen),
+  LiveSubjects: screen(async () => (await import('../../flows/live-subjects/live-subjects-screen')).LiveSubjectsScreen),
   MaintenanceScreen: screen(async () => (await import('../../flows/maintenance/maintenance-page')).MaintenancePage),
   ObjectStore: screen(async () => (await import('../../flows/buckets/objects-screen')).ObjectsScreen),
   StreamMessages: screen(async () => (await import('../../flows/messages/messages-page')).MessagesPage),

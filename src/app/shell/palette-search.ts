@@ -8,6 +8,8 @@ export interface PaletteIndex {
   readonly unlisted?: number;
   /** The query as a subject. It comes last, but always has room. */
   readonly subject?: PaletteEntry | null;
+  /** What can be done with that subject. They follow it, and have room too. */
+  readonly tools?: readonly PaletteEntry[];
 }
 
 /** Fewer letters than these are more likely the start of a name than of an action. Chinese needs only two. */
@@ -18,12 +20,13 @@ const namesAction = /^(?:.{3}|\p{Script=Han})/u;
  * address of the current page, whose actions come first.
  */
 export function searchPalette(
-  { entries, actions, unlisted = 0, subject }: PaletteIndex,
+  { entries, actions, unlisted = 0, subject, tools = [] }: PaletteIndex,
   query: string,
   here: string,
   maxResults: number,
 ): { readonly shown: readonly PaletteEntry[]; readonly more: number } {
-  const room = subject ? maxResults - 1 : maxResults;
+  const last = subject ? [subject, ...tools] : tools;
+  const room = maxResults - last.length;
   const words = wordsOf(query);
   const named = ranked(entries, words);
   const offered = actions
@@ -43,7 +46,7 @@ export function searchPalette(
     })),
   ];
   return {
-    shown: subject ? [...shown, subject] : shown,
+    shown: [...shown, ...last],
     more: unlisted + named.length + offered.length - shown.length,
   };
 }

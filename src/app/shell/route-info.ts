@@ -33,6 +33,7 @@ type SubScreen =
   | 'rolling-restart'
   | 'restore'
   | 'expected'
+  | 'subject'
   | 'failed'
   | 'access'
   | (typeof streamParts)[number]
@@ -52,6 +53,7 @@ export function parseRoute(pathname: string): RouteInfo {
       return { cluster, screen: oneOf(bucketScreens, first) ?? 'streams', rest: [], part: 'create' };
     case 'restore':
     case 'expected':
+    case 'subject':
       return { cluster, screen: 'streams', rest: [], part: screen };
     case 'failed':
       return { cluster, screen: 'consumers', rest: [], part: screen };

@@ -15,6 +15,7 @@ import { useStreams } from '../../state/cluster/use-streams';
 import { useSubjectRoute } from '../../state/cluster/use-subject-route';
 import { useConsumerList } from '../../state/cluster/use-trends';
 import { useFlows, type Flows } from '../../state/flows';
+import { useSubjectTools } from '../../state/live-subjects/use-tools';
 import { useRights } from '../../state/sign-in/use-person';
 import { useSavedViews, viewHref } from '../../state/stored/saved-views';
 import { literal } from '../../text/literal';
@@ -38,6 +39,7 @@ import {
   type PaletteEntry,
 } from './palette-entries';
 import type { PaletteIndex } from './palette-search';
+import { subjectToolEntries, toolEntries } from './palette-tools';
 import { useScreens } from './use-screens';
 
 /** Offered only in the states that call for them, which the stream's own menu knows. */
@@ -53,6 +55,7 @@ export function usePaletteIndex(
   const screens = useScreens();
   const flows = useFlows();
   const rights = useRights();
+  const tools = useSubjectTools();
   const row = useCluster();
   const accounts = row?.accounts;
   const hasOneAccount = useHasOneAccount();
@@ -127,10 +130,11 @@ export function usePaletteIndex(
         ...(accounts ?? []).map((account) => accountEntry(t, cluster, account)),
         ...taskEntries(t, cluster, screens),
         ...creations(t, cluster, flows),
+        ...toolEntries(t, cluster, tools),
       ],
       actions: [...ofServers.actions, ...ofStreams.actions, ...ofConsumers.actions],
     }),
-    [t, cluster, screens, views, clusters, ofServers, ofStreams, ofConsumers, accounts, flows],
+    [t, cluster, screens, views, clusters, ofServers, ofStreams, ofConsumers, accounts, flows, tools],
   );
   const areConsumersMissing = wantsConsumers && (!consumers.loaded || row?.summary.readingConsumers !== null);
   const isReading = streams.isReading || areConsumersMissing || !candidates.isCurrent;
@@ -139,8 +143,8 @@ export function usePaletteIndex(
   const isPartial = streams.isReading || row?.summary.unseenAccounts.length !== 0;
   return useMemo(() => {
     const subject = route && subjectEntry(t, cluster, route, isPartial || route.isReading);
-    return { ...index, unlisted, isReading, subject };
-  }, [t, cluster, index, unlisted, isReading, route, isPartial]);
+    return { ...index, unlisted, isReading, subject, tools: subjectToolEntries(t, cluster, tools, query) };
+  }, [t, cluster, index, unlisted, isReading, route, isPartial, tools, query]);
 }
 
 const noCandidates = { rows: [], more: 0, query: null, among: 0 };

@@ -54,7 +54,7 @@ export async function requestSelfInfo(
   };
 }
 
-async function systemAccountFromVarz(transport: Transport, signal: AbortSignal): Promise<AccountId | null> {
+export async function systemAccountFromVarz(transport: Transport, signal: AbortSignal): Promise<AccountId | null> {
   const options = { deadlineMs: varzDeadline, signal };
   const reply = await transport.request(subject('$SYS', 'REQ', 'SERVER', 'PING', 'VARZ'), '', options);
   const varz = reply.ok ? varzReply.read(reply.value.payload) : null;

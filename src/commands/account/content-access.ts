@@ -22,7 +22,10 @@ export type QueryHandler<Args, Value> = (
   page: QueryingPage,
 ) => Queried<Value>;
 
-type ContentSource = { readonly stream: StreamKey } | { readonly consumer: ConsumerKey };
+type ContentSource =
+  | { readonly stream: StreamKey }
+  | { readonly consumer: ConsumerKey }
+  | { readonly account: AccountId };
 
 /** The memory for so many bytes on their way. Capped, so that the largest message that servers take fits a budget. */
 export function memoryFor(bytes: number): number {
@@ -103,5 +106,6 @@ function budgeted<Args extends ContentSource, Value, Asker extends ContentAsker>
 }
 
 function accountOf(source: ContentSource): AccountId {
-  return streamPlace('stream' in source ? source.stream : consumerPlace(source.consumer).stream).account;
+  if ('stream' in source) return streamPlace(source.stream).account;
+  return 'consumer' in source ? streamPlace(consumerPlace(source.consumer).stream).account : source.account;
 }

@@ -11,6 +11,7 @@ import { leaseFor, memoryFor, overContentLink } from './content-access';
 import { downloadJob } from '../buckets/download';
 import { Jobs, type JobStarter } from './jobs';
 import { keysJob } from '../buckets/keys-job';
+import { watchJob } from '../live-subjects/watch-job';
 import { publishMany, seriesWindow } from '../publishing/publish';
 import { restoreJob } from '../backups/restore';
 import { batchBytes } from '../messages/scan-forward';
@@ -28,8 +29,8 @@ function jobsOf(deps: PipelineDeps, page: QueryingPage): Jobs {
 export async function startJob(deps: PipelineDeps, order: JobRequest, page: QueryingPage): Queried<JobId> {
   const apart = order.kind === 'restore' ? ok(deps) : await overContentLink(deps, order.args);
   if (!apart.ok) return apart;
+  const begin = await beginOf(apart.value, order, page);
   if (page.closed.aborted) return err({ kind: 'aborted' });
-  const begin = beginOf(apart.value, order, page);
   if (!begin.ok) return begin;
   const lease = order.kind === 'restore' ? null : leaseFor(deps, page, order.args);
   const refusal = lease?.grow(memoryFor(windowOf(order)));
@@ -40,8 +41,8 @@ export async function startJob(deps: PipelineDeps, order: JobRequest, page: Quer
   const { person = null, tenant } = page.service ?? {};
   const list = (driver: RunDriver, report: JobReport) => {
     const stream = 'stream' in order.args ? order.args.stream : 'stream' in report && report.stream;
-    // Watching keys is no work, and ends with its screen.
-    if (order.kind === 'keys' || !stream) return;
+    // Watching keys or a subject is no work, and ends with its screen.
+    if (order.kind === 'keys' || order.kind === 'watch' || !stream) return;
     const head = { account: streamPlace(stream).account, person, byTenant: tenant !== undefined };
     deps.listRun?.({ ...head, task: { kind: order.kind, stream }, startedAt: deps.clock.now() }, driver);
   };
@@ -74,12 +75,14 @@ export async function lastUpdate(page: QueryingPage, job: JobId): Promise<JobUpd
   return (await pages.get(page)?.lastUpdate(job)) ?? null;
 }
 
-function beginOf(deps: PipelineDeps, order: JobRequest, page: QueryingPage): Result<JobStarter, AccountQueryFailure> {
+async function beginOf(deps: PipelineDeps, order: JobRequest, page: QueryingPage): Queried<JobStarter> {
   switch (order.kind) {
     case 'publishMany':
       return publishMany(deps, order.args);
     case 'keys':
       return keysJob(deps, order.args, page);
+    case 'watch':
+      return watchJob(deps, order.args, page.closed);
     case 'upload':
       return uploadJob(deps, order.args);
     case 'download':

@@ -184,5 +184,5 @@ export class Jobs {
 function progressOf(report: JobReport): RunStatus['progress'] {
   if (report.kind === 'publishMany') return { done: report.sent, of: report.count };
   if (report.kind === 'backup') return { done: report.unpacked, of: approximate(report.holding?.bytes ?? 0) };
-  return report.kind === 'keys' ? { done: 0, of: 0 } : { done: report.bytes, of: report.size };
+  return 'bytes' in report ? { done: report.bytes, of: report.size } : { done: 0, of: 0 };
 }

@@ -14,6 +14,8 @@ import { readsContents, writesContents, type QueryHandler } from './content-acce
 import { deleted } from '../messages/deleted';
 import { readJob, startJob, stopJob } from './job-ops';
 import { keyHistory, keyWrite } from '../buckets/keys';
+import { request } from '../live-subjects/request';
+import { trace } from '../live-subjects/trace';
 import { message } from '../messages/message';
 import { messageLines } from '../messages/message-lines';
 import { messagePage } from '../messages/message-page';
@@ -38,6 +40,8 @@ const handlers: QueryHandlers = {
   consumerDetail: (deps, { consumer }) => requestConsumerInfo(deps, consumer),
   publish: writesContents(publish, ({ publication: { body, headers } }) => body.length + headers.join().length),
   rollupPlan: planRollup,
+  request: readsContents(request, 0),
+  trace: readsContents(trace, 0),
   fetchNext: readsContents(fetchNext),
   settle,
   keyHistory: readsContents(keyHistory),

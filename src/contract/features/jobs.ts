@@ -2,10 +2,11 @@ import * as v from 'valibot';
 import type { BackupArgs, RestoreArgs } from '../../domain/backups/backup';
 import type { JobId, JobReport, JobRequest, JobUpdate } from '../../domain/account/client-queries';
 import { nameOfEntry } from '../../domain/buckets/object-entry';
+import { maxWatchDuration } from '../../domain/live-subjects/watch';
 import { maxPublishCount, type PublishManyArgs } from '../../domain/publishing/publish';
 import type { AuditedOperation, OperationTally } from '../../domain/actions/audit/operation';
 import { confirmedPlan } from '../arguments/command-reader';
-import { byKind, file, files, finite, shape, stream, text, upTo, whole } from '../arguments/fields';
+import { account, byKind, file, files, finite, shape, stream, text, upTo, whole } from '../arguments/fields';
 import { limited } from '../arguments/reading';
 import { failed, outcomeOfFailure, stopped, unconfirmed, type OperationEnding } from '../audit-rule';
 import { mayRemove } from '../command-rights';
@@ -29,6 +30,7 @@ const anyJob = byKind<JobRequest>({
     }),
   },
   keys: { args: shape<JobArgs<'keys'>>({ stream, filter: text }) },
+  watch: { args: shape<JobArgs<'watch'>>({ account, subject: text, duration: upTo(maxWatchDuration) }) },
   upload: {
     args: shape<JobArgs<'upload'>>({
       stream,
@@ -72,6 +74,8 @@ function jobEntry({ kind, args }: JobRequest): AuditedOperation | null {
       return { kind: 'objectRead', stream: args.stream, item: nameOfEntry(args.entry) };
     case 'backup':
       return { kind, stream: args.stream };
+    case 'watch':
+      return { kind: 'subjectWatch', account: args.account, item: args.subject };
     case 'keys':
     case 'restore':
       return null;
@@ -82,6 +86,8 @@ function jobEnding(update: JobUpdate | null): OperationEnding {
   if (update?.end == null) return { outcome: stopped };
   const { end, report } = update;
   const tally = jobTally(report);
+  // Stopping is the usual end of a watch.
+  if (report.kind === 'watch' && end.kind === 'stopped') return { tally };
   if (end.kind !== 'done') return { tally, outcome: end.kind === 'stopped' ? stopped : outcomeOfFailure(end.failure) };
   if (report.kind !== 'publishMany' || report.stored === report.sent) return { tally };
   return { tally, outcome: report.unknown > 0 ? unconfirmed : failed('notAllStored') };
@@ -89,5 +95,6 @@ function jobEnding(update: JobUpdate | null): OperationEnding {
 
 function jobTally(report: JobReport): OperationTally {
   if (report.kind === 'publishMany') return { messages: report.stored - report.duplicates };
+  if (report.kind === 'watch') return { messages: report.received - report.dropped - report.withheld };
   return 'bytes' in report ? { bytes: report.bytes } : {};
 }

@@ -3,6 +3,7 @@ import type { FileSource } from '../base/files';
 import type { StreamKey } from '../base/ids';
 import type { BackupArgs, BackupReport, RestoreArgs, RestoreReport } from '../backups/backup';
 import type { KeysReport, TransferReport } from '../buckets/buckets';
+import type { SubjectWatchArgs, SubjectWatchReport } from '../live-subjects/watch';
 import type { PublishManyArgs, PublishManyReport } from '../publishing/publish';
 import type { AccountQueryFailure } from './queries';
 
@@ -26,6 +27,7 @@ export interface KeyWriteArgs extends KeyArgs {
 export type JobRequest =
   | { readonly kind: 'publishMany'; readonly args: PublishManyArgs }
   | { readonly kind: 'keys'; readonly args: BucketArgs & { readonly filter: string } }
+  | { readonly kind: 'watch'; readonly args: SubjectWatchArgs }
   | { readonly kind: 'upload'; readonly args: BucketArgs & UploadArgs }
   | { readonly kind: 'download'; readonly args: BucketArgs & { readonly entry: string; readonly name: string } }
   | { readonly kind: 'backup'; readonly args: BackupArgs }
@@ -40,7 +42,13 @@ export interface UploadArgs {
 }
 
 export type JobId = number;
-export type JobReport = PublishManyReport | KeysReport | TransferReport | BackupReport | RestoreReport;
+export type JobReport =
+  | PublishManyReport
+  | KeysReport
+  | SubjectWatchReport
+  | TransferReport
+  | BackupReport
+  | RestoreReport;
 
 /** A job's progress. */
 export interface JobUpdate {

@@ -3,6 +3,7 @@ import type { UnknownField } from '../config/schema/read';
 import type { StreamConfig } from '../config/stream/fields';
 import type { StoredData } from '../config/stream/stored-data';
 import type { OverBudget } from './content-budget';
+import type { LiveSubjectRefusal } from '../live-subjects/request';
 import type { SubjectRefusal } from '../publishing/publish-subject';
 
 /** A stream's current configuration, as reported by its leader. */
@@ -34,7 +35,12 @@ export type AccountQueryFailure =
   /** Conclave itself refuses a write. */
   | {
       readonly kind: 'notSent';
-      readonly reason: AuditRefusal | SubjectRefusal | 'rollupUnconfirmed' | 'replacementUnconfirmed';
+      readonly reason:
+        | AuditRefusal
+        | SubjectRefusal
+        | LiveSubjectRefusal
+        | 'rollupUnconfirmed'
+        | 'replacementUnconfirmed';
     }
   /** A name cannot be used in a subject. */
   | { readonly kind: 'unsendable' }

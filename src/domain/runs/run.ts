@@ -52,7 +52,7 @@ export type RunTask =
 
 /** A job ends with its page, which holds its file or its messages. */
 interface JobTask {
-  readonly kind: Exclude<JobRequest['kind'], 'keys'>;
+  readonly kind: Exclude<JobRequest['kind'], 'keys' | 'watch'>;
   readonly stream: StreamKey;
 }
 

@@ -209,7 +209,7 @@ function DecompressionNote({
   return <p className="text-text-2">{t(opened.whole ? 'messages:body.opened' : 'messages:body.openedPart', sizes)}</p>;
 }
 
-function Headers({ headers }: Pick<StoredMessage, 'headers'>) {
+export function Headers({ headers }: Pick<StoredMessage, 'headers'>) {
   const { t } = useTranslation();
   if (headers.kind === 'unreadable') {
     return (
@@ -244,7 +244,7 @@ function Headers({ headers }: Pick<StoredMessage, 'headers'>) {
 }
 
 /** Returns the previous and next message in the list. */
-function neighbours(rows: readonly MessageListRow[], seq: Count) {
+export function neighbours(rows: readonly MessageListRow[], seq: Count) {
   const sequences = rows.flatMap((row) => (row.kind === 'message' ? [row.message.seq] : []));
   const at = sequences.indexOf(seq);
   return {
@@ -258,7 +258,7 @@ function neighbours(rows: readonly MessageListRow[], seq: Count) {
  * `j` and `k` step through the messages unless the list has focus; Escape closes the reader. All are ignored while
  * typing in a field.
  */
-function useStepKeys(previous: Count | null, next: Count | null, onSelect: (seq: Count | null) => void): void {
+export function useStepKeys(previous: Count | null, next: Count | null, onSelect: (seq: Count | null) => void): void {
   const latest = useRef({ previous, next, onSelect });
   useEffect(() => {
     latest.current = { previous, next, onSelect };

@@ -65,7 +65,7 @@ function Empty({ search, state }: Pick<MessageTableProps, 'search' | 'state'>) {
   );
 }
 
-function messageColumns(t: Translate, account: AccountId): readonly Column<MessageListRow>[] {
+export function messageColumns(t: Translate, account: AccountId): readonly Column<MessageListRow>[] {
   return [
     {
       id: 'seq',

@@ -83,7 +83,7 @@ function SubjectField({ draft, faults, model, onChange }: PublishFormProps) {
   );
 }
 
-function BodyField({ draft, onChange }: PublishFormProps) {
+export function BodyField({ draft, onChange }: PublishFormProps) {
   const { t } = useTranslation();
   const { file, body, mode } = draft;
   const marks = { numberMark: '{{n}}', timeMark: '{{time}}' };
@@ -141,7 +141,7 @@ function BulkFields({ draft, faults, onChange }: PublishFormProps) {
   );
 }
 
-function Headers({ draft, faults, onChange }: PublishFormProps) {
+export function Headers({ draft, faults, onChange }: PublishFormProps) {
   const { t } = useTranslation();
   const { headers } = draft;
   const set = (at: number, part: Partial<PublishDraft['headers'][number]>) =>

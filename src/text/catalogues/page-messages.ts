@@ -31,6 +31,7 @@ import incidents from './en/incidents';
 import lag from './en/lag';
 import leaders from './en/leaders';
 import levels from './en/levels';
+import liveSubjects from './en/live-subjects';
 import maintenance from './en/maintenance';
 import messages from './en/messages';
 import meta from './en/meta';
@@ -88,6 +89,7 @@ export const pageMessages = {
   levels,
   messages,
   meta,
+  'live-subjects': liveSubjects,
   maintenance,
   moves,
   spread,

@@ -1,5 +1,5 @@
 import type { Count } from '../../base/count';
-import { consumerPlace, streamPlace, type ConsumerKey, type StreamKey } from '../../base/ids';
+import { consumerPlace, streamPlace, type AccountId, type ConsumerKey, type StreamKey } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
 import type { Command } from '../commands/command';
 import { subjectOf, type CommandSubject } from '../commands/subject';
@@ -12,6 +12,7 @@ const natures = {
   publish: 'write',
   publishMany: 'write',
   rollup: 'write',
+  request: 'write',
   fetch: 'write',
   ack: 'write',
   nak: 'write',
@@ -33,6 +34,7 @@ const natures = {
   backup: 'copy',
   backupDownload: 'copy',
   messagesSave: 'copy',
+  subjectWatch: 'copy',
   replicasVerify: 'copy',
 
   streamingPause: 'own',
@@ -77,6 +79,8 @@ export interface AuditedOperation {
   readonly kind: OperationKind;
   readonly stream?: StreamKey;
   readonly consumer?: ConsumerKey;
+  /** Of what is done in an account, but to no stream. */
+  readonly account?: AccountId;
   /** Of any other target, such as a server, a wall or an incident. */
   readonly name?: string;
   /** A subject, a key or an object's name. Shown only to those who may read messages. */
@@ -114,5 +118,5 @@ export function auditedSubject(asked: Command | AuditedOperation): CommandSubjec
   const key = consumer?.stream ?? asked.stream;
   const stream = key && streamPlace(key);
   const names = [stream?.name, consumer?.name, asked.name, asked.item];
-  return { account: stream?.account ?? null, names: names.filter((name) => name !== undefined) };
+  return { account: stream?.account ?? asked.account ?? null, names: names.filter((name) => name !== undefined) };
 }

@@ -62,12 +62,12 @@ export function summaryLine(selection: SavedSelection, progress: RangeProgress):
 }
 
 /** Some readers also split lines at these three characters. */
-function lineOf(value: object): string {
+export function lineOf(value: object): string {
   const escape = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return `${JSON.stringify(value).replace(/[\u0085\u2028\u2029]/g, escape)}\n`;
 }
 
-function base64Of(bytes: Uint8Array): string {
+export function base64Of(bytes: Uint8Array): string {
   const parts: string[] = [];
   for (let at = 0; at < bytes.length; at += 8192) parts.push(String.fromCharCode(...bytes.subarray(at, at + 8192)));
   return btoa(parts.join(''));

@@ -21,6 +21,7 @@ import { useHasOneAccount } from '../../../widgets/one-account';
 import { Status } from '../../../widgets/status';
 import { MatchingConsumers } from './matching-consumers';
 import { Subscribers } from './subscribers';
+import { ToolLinks } from './tool-links';
 
 /** With more, the list of streams below says enough. */
 const maxDetailed = 3;
@@ -46,7 +47,12 @@ export function RoutePanel({ route, streams, account, isPartial }: RoutePanelPro
     }),
   );
   return (
-    <Panel title={t('streams:route.title', { subject: fullName(subject) })} padding="none" className="shrink-0">
+    <Panel
+      title={t('streams:route.title', { subject: fullName(subject) })}
+      right={<ToolLinks subject={subject} account={account} />}
+      padding="none"
+      className="shrink-0"
+    >
       <div data-testid="subject-route" className="divide-y divide-line wrap-anywhere *:px-3 *:py-2">
         {mappings.length > 0 && <RouteFact label={t('streams:route.mapping')}>{joinSentences(mappings)}</RouteFact>}
         {stores.length === 0 && (

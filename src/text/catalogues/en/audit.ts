@@ -40,6 +40,8 @@ export default {
   export: 'Save audit log',
   operation: {
     publish: 'Publish message',
+    request: 'Send request',
+    subjectWatch: 'Watch subject',
     publishMany: 'Publish series',
     rollup: 'Publish and purge',
     fetch: 'Fetch messages',

@@ -34,6 +34,13 @@ export default {
   },
   notSent: {
     serverSubject: 'Conclave does not publish to the servers’ own subjects, such as the JetStream API.',
+    replySubject:
+      'Conclave does not send to inboxes, where a message could pass for the reply to another client’s request.',
+    serverHeader:
+      'A request cannot have headers that start with Nats-, because they are orders to the servers. Publish to the stream instead.',
+    systemAccount: 'Conclave does not watch, request or trace in the system account. Choose another account.',
+    deliverSubject:
+      'A push consumer delivers to this subject, and would take the watch for its client. Read its stream instead.',
     foreignSubject: 'This subject matches none of the stream’s subjects. Use one that does.',
     replacementUnconfirmed: 'Nothing was sent: an object with this name exists, and replacing it was not confirmed.',
     rollupUnconfirmed:

@@ -55,6 +55,7 @@ export default {
     replace: 'Replace',
     'rolling-restart': 'Rolling restart',
     messages: 'Messages',
+    subject: 'Watch, request and trace',
     subjects: 'Subjects',
     replicas: 'Replicas',
     configuration: 'Configuration',

@@ -38,6 +38,8 @@ export default {
   export: '保存审计日志',
   operation: {
     publish: '发布消息',
+    request: '发送请求',
+    subjectWatch: '监听主题',
     publishMany: '批量发布消息',
     rollup: '发布并清除',
     fetch: '拉取消息',

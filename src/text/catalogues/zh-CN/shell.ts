@@ -52,6 +52,7 @@ export default {
     replace: '替换',
     'rolling-restart': '滚动重启',
     messages: '消息',
+    subject: '监听、请求与追踪',
     subjects: '主题',
     replicas: '副本',
     configuration: '配置',

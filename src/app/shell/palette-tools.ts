@@ -1,0 +1,38 @@
+import { isSubject } from '../../domain/base/subjects';
+import { looksLikeSubject } from '../../domain/config/stream/subject-route';
+import { toolsFor, type SubjectTool } from '../../state/live-subjects/use-tools';
+import { fullName } from '../../text/name-label';
+import { paths } from '../../text/paths';
+import type { Translate } from '../../text/translator';
+import type { PaletteEntry } from './palette-entries';
+import { wordsOf } from './palette-search';
+
+/** Watching, requesting and tracing, without a subject yet. */
+export function toolEntries(t: Translate, cluster: string, tools: readonly SubjectTool[]): readonly PaletteEntry[] {
+  return tools.map((tool) => ({
+    id: `tool ${tool}`,
+    text: t(`live-subjects:${tool}.entry`),
+    detail: t('palette:kind.action'),
+    within: t(`live-subjects:${tool}.words`),
+    href: paths.liveSubject(cluster, { tool }),
+  }));
+}
+
+/** The same for a query that is a subject, or one of a tool's words and then a subject: `sub orders.>`. */
+export function subjectToolEntries(
+  t: Translate,
+  cluster: string,
+  tools: readonly SubjectTool[],
+  query: string,
+): readonly PaletteEntry[] {
+  const [subject = '', verb, ...others] = query.trim().split(/\s+/u).toReversed();
+  if (others.length > 0 || !(verb === undefined ? looksLikeSubject(subject) : isSubject(subject))) return [];
+  return toolsFor(tools, subject)
+    .filter((tool) => verb === undefined || wordsOf(t(`live-subjects:${tool}.words`)).includes(verb.toLowerCase()))
+    .map((tool) => ({
+      id: `subject ${tool}`,
+      text: t(`live-subjects:${tool}.entryFor`, { subject: fullName(subject) }),
+      detail: t('palette:kind.action'),
+      href: paths.liveSubject(cluster, { tool, subject }),
+    }));
+}

@@ -1,0 +1,143 @@
+import '../../testing/engine/websocket';
+import { headers, type NatsConnection } from 'nats.ws';
+import { afterAll, beforeAll, expect, it } from 'vitest';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
+import { isAtLeast } from '../../../scripts/cluster/version.mjs';
+import { connectAs } from '../../../scripts/demo/client.mjs';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import type { JobUpdate } from '../../domain/account/client-queries';
+import { accountId } from '../../domain/base/ids';
+import { traceTree } from '../../domain/live-subjects/trace-tree';
+import type { SubjectWatchReport } from '../../domain/live-subjects/watch';
+import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
+import { startTestPage } from '../../testing/engine/test-page';
+import { createCommands } from '../create-commands';
+
+const account = accountId('APP');
+const bytes = (text: string) => new TextEncoder().encode(text);
+const watchOf = ({ report }: JobUpdate) => report as SubjectWatchReport;
+
+describeLines('2.10')('live subjects on nats-server %s', (line) => {
+  let cluster: Cluster;
+  let outside: NatsConnection;
+  let client: ClientPage;
+
+  beforeAll(async () => {
+    cluster = await startCluster({
+      binary: (await ensureNatsServer({ line })).path,
+      topology: 'single',
+      names: ['hub'],
+    });
+    outside = await connectAs(cluster, 'app', undefined, 'outside');
+    const manager = await outside.jetstreamManager();
+    await manager.streams.add({ name: 'LOG', subjects: ['log.>'] });
+    await manager.consumers.add('LOG', { durable_name: 'pushed', deliver_subject: 'pushed' });
+    const page = startTestPage({ commands: () => Promise.resolve(createCommands) });
+    await page.call('connect', {
+      urls: cluster.servers.map(({ wsUrl }) => wsUrl),
+      credentials: { kind: 'password', ...cluster.logins.admin },
+      inboxPrefix: null,
+      accountPrefix: '{account}.$JS.API',
+    });
+    await page.watch('consumerList').until((rows) => rows.length === 1, 'the consumer');
+    client = await clientPage(page, 'APP', cluster.logins.app);
+  });
+  afterAll(async () => {
+    client.page.close();
+    await outside.close();
+    await cluster.dispose();
+  });
+
+  const request = (subject: string, more = {}) =>
+    client.ask('request', { account, subject, headers: [], body: bytes('secret'), wait: 20_000, ...more });
+  const stored = async () => (await (await outside.jetstreamManager()).streams.info('LOG')).state.messages;
+  const connections = async () => ((await cluster.monitor('hub', '/connz')) as { total: number }).total;
+
+  async function startWatch(subject: string, duration = 60_000) {
+    const job = await client.value('startJob', { kind: 'watch', args: { account, subject, duration } });
+    await follow(client.value, job, (update) => watchOf(update).since !== null);
+    return job;
+  }
+
+  async function auditOf(kind: string) {
+    const entries = await client.page.watch('audit').until((rows) => rows.every(({ end }) => end !== null), 'outcomes');
+    expect(JSON.stringify(entries)).not.toContain('secret');
+    return entries.filter(({ command }) => command.kind === kind).map(({ command, end }) => ({ ...command, ...end }));
+  }
+
+  it('a request gets a reply, an error or no responders, and each is audited', async () => {
+    outside.subscribe('stock.*', {
+      callback: (_, message) => {
+        const fields = message.headers ?? headers();
+        if (message.subject === 'stock.none') fields.set('Nats-Service-Error', 'secret');
+        message.respond(message.data, { headers: fields });
+      },
+    });
+    await outside.flush();
+    const own = { headers: [['X-Token', 'secret']] };
+    expect(await request('stock.mug', own)).toMatchObject({ value: { kind: 'reply', ...own, body: bytes('secret') } });
+    expect(await request('stock.none')).toMatchObject({ value: { headers: [['Nats-Service-Error', 'secret']] } });
+    expect(await request('unserved')).toMatchObject({ value: { kind: 'noResponders' } });
+    expect(await auditOf('request')).toMatchObject([
+      { account, item: 'stock.mug', outcome: { kind: 'verified' } },
+      { item: 'stock.none', outcome: { description: 'serviceError' } },
+      { item: 'unserved', outcome: { description: 'noResponders' } },
+    ]);
+  });
+
+  it('nothing is sent to the servers’ subjects, with their headers, or in the system account', async () => {
+    const refusal = (reason: string) => ({ ok: false, error: { kind: 'notSent', reason } });
+    expect(await request('$JS.API.INFO')).toEqual(refusal('serverSubject'));
+    expect(await client.ask('trace', { account, subject: '$JS.API.INFO' })).toEqual(refusal('serverSubject'));
+    expect(await request('log.a', { headers: [['Nats-Msg-Id', '1']] })).toEqual(refusal('serverHeader'));
+    expect(await request('log.*')).toEqual({ ok: false, error: { kind: 'unsendable' } });
+    const watch = { account, subject: 'pushed', duration: 1000 };
+    expect(await client.ask('startJob', { kind: 'watch', args: watch })).toEqual(refusal('deliverSubject'));
+    const inSystem = { account: accountId('$SYS'), subject: 'a' };
+    expect([
+      await request('a', inSystem),
+      await client.ask('trace', inSystem),
+      await client.ask('startJob', { kind: 'watch', args: { ...watch, ...inSystem } }),
+    ]).toEqual(Array(3).fill({ ok: false, error: { kind: 'needsConnection' } }));
+    expect(await stored()).toBe(0);
+  });
+
+  it('a watch accounts for every message, takes none from a queue group, and leaves no connection', async () => {
+    const before = await connections();
+    const worker = outside.subscribe('jobs.*', { queue: 'workers', callback: () => undefined });
+    const job = await startWatch('jobs.>');
+    expect(await request('jobs.not.served', { wait: 100 })).toMatchObject({ value: { kind: 'timeout' } });
+    for (let sent = 0; sent < 5000; sent += 1) outside.publish('jobs.a', String(sent));
+    await outside.flush();
+    const numbers = new Set<number>();
+    const last = await follow(client.value, job, (update) => {
+      for (const { number } of watchOf(update).messages) numbers.add(number);
+      return watchOf(update).received === 5001;
+    });
+    expect(watchOf(last).dropped).toBeGreaterThan(0);
+    expect([numbers.size + watchOf(last).dropped, worker.getReceived()]).toEqual([5001, 5000]);
+    await client.value('stopJob', job);
+    await expect.poll(connections).toBe(before);
+    expect(await auditOf('subjectWatch')).toContainEqual(
+      expect.objectContaining({ account, item: 'jobs.>', tally: { messages: numbers.size } }),
+    );
+  });
+
+  it('a watch ends when its time is up', async () => {
+    const job = await client.value('startJob', { kind: 'watch', args: { account, subject: 'a', duration: 50 } });
+    expect((await follow(client.value, job, ended)).end).toEqual({ kind: 'done' });
+  });
+
+  it('a trace delivers and stores nothing, and is refused before 2.11', async () => {
+    const reader = outside.subscribe('log.*', { callback: () => undefined });
+    await outside.flush();
+    const outcome = await client.value('trace', { account, subject: 'log.a' });
+    expect(outcome.kind === 'traced' ? traceTree(outcome.reports) : outcome).toMatchObject(
+      isAtLeast(cluster.version, 2, 11)
+        ? { isWhole: true, streams: 1, subscribers: 1 }
+        : { kind: 'refused', servers: [{ name: 'hub', version: cluster.version }] },
+    );
+    expect([await stored(), reader.getReceived()]).toEqual([0, 0]);
+  });
+});

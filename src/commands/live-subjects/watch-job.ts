@@ -1,0 +1,102 @@
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import { accountInKey } from '../../domain/base/ids';
+import type { DurationMs, LocalMs } from '../../domain/base/time';
+import { maxWatchLag, type SubjectWatchArgs } from '../../domain/live-subjects/watch';
+import { err, ok } from '../../lib/result';
+import { filterOf, listen } from '../../transport/account-listen';
+import type { ServerLink } from '../../transport/link';
+import type { Subject } from '../../transport/subject';
+import type { Transport, Unsubscribe } from '../../transport/transport';
+import type { Queried } from '../account/api-request';
+import { firstRevision, type JobContext, type JobStarter } from '../account/jobs';
+import type { PipelineDeps } from '../deps';
+import { accountLink } from './account-link';
+import { WatchSample } from './watch-sample';
+
+/** How often the lag is measured, and the counts are reported while everything is dropped (ms). */
+const checkEvery: DurationMs = 250;
+
+/** Subscribes to a subject on a connection of its own, so that a flood holds up nothing else of the account. */
+export async function watchJob(deps: PipelineDeps, args: SubjectWatchArgs, signal: AbortSignal): Queried<JobStarter> {
+  const transport = await accountLink(deps, args.account, signal);
+  if (!transport.ok) return transport;
+  const subject = filterOf(args.subject);
+  if (subject === null) return err({ kind: 'unsendable' });
+  // A push consumer would take the watch for its client, and deliver to it.
+  const isDeliverSubject = [...(deps.model()?.consumers.values() ?? [])].some(
+    ({ stream, config }) => config?.deliverSubject === subject && accountInKey(stream) === args.account,
+  );
+  if (isDeliverSubject) return err({ kind: 'notSent', reason: 'deliverSubject' });
+  return ok((context) => {
+    const watch = new SubjectWatch(deps.clock, context);
+    return {
+      report: (after) => ({ report: watch.report(after) }),
+      run: () => watch.run(transport.value, subject, args.duration),
+      link: transport.value,
+    };
+  });
+}
+
+type Ending = AccountQueryFailure | null;
+
+class SubjectWatch {
+  readonly #sample = new WatchSample();
+  #revision = firstRevision;
+  #since: LocalMs | null = null;
+  #isOverrun = false;
+
+  constructor(
+    private readonly clock: PipelineDeps['clock'],
+    private readonly context: JobContext,
+  ) {}
+
+  report(after: number) {
+    const messages = this.#sample.after(after);
+    return { kind: 'watch', ...this.#sample.counts, since: this.#since, isOverrun: this.#isOverrun, messages } as const;
+  }
+
+  async run(transport: Transport, subject: Subject, duration: DurationMs): Promise<Ending> {
+    const dialled = await transport.dialAnother?.(this.context.signal);
+    if (dialled === undefined) return { kind: 'notLive' };
+    if (!dialled.ok) return { kind: 'refused', code: null, description: dialled.error.detail ?? dialled.error.code };
+    const link = dialled.value;
+    const undo: Unsubscribe[] = [() => link.drop()];
+    return new Promise<Ending>((end) => {
+      listen(link, subject, {
+        message: (on, read) => this.#sample.offer(on, read, this.clock.now(), this.#revision) && this.#changed(),
+        denied: () => end({ kind: 'denied' }),
+      });
+      undo.push(
+        link.onLimit(() => end({ kind: 'refused', code: null, description: 'maximum subscriptions exceeded' })),
+        link.onEnd(() => end({ kind: 'connectionLost' })),
+        this.clock.after(duration, () => end(null)),
+      );
+      this.#keepPace(link).then(end, () => end({ kind: 'connectionLost' }));
+    }).finally(() => undo.forEach((one) => one()));
+  }
+
+  /** A PONG comes after all that the server has for this connection, so its delay is the lag. Ends with the job or the link. */
+  async #keepPace(link: ServerLink): Promise<null> {
+    const { signal, pause } = this.context;
+    for (let reported = -1; !signal.aborted; await pause(checkEvery)) {
+      const isInTime = await new Promise<boolean>((resolve, reject) => {
+        const cancel = this.clock.after(maxWatchLag, () => resolve(false));
+        link
+          .ping()
+          .then(() => resolve(true), reject)
+          .finally(cancel);
+      });
+      this.#isOverrun = !isInTime;
+      if (!isInTime) break;
+      this.#since ??= this.clock.now();
+      if (reported !== this.#sample.counts.received) this.#changed();
+      reported = this.#sample.counts.received;
+    }
+    return null;
+  }
+
+  #changed(): void {
+    this.#revision += 1;
+    this.context.changed();
+  }
+}

@@ -1,0 +1,45 @@
+import * as v from 'valibot';
+import {
+  maxReplyWait,
+  serviceErrorOf,
+  type RequestEnding,
+  type SubjectRequestArgs,
+} from '../../domain/live-subjects/request';
+import type { TraceArgs, TraceOutcome } from '../../domain/live-subjects/trace';
+import { ofAccount } from '../access';
+import { account, shape, text, upTo } from '../arguments/fields';
+import { failed, unconfirmed } from '../audit-rule';
+import { operation, typed } from '../declare';
+import { publishedHeaders } from './publishing';
+
+const sending = ofAccount('operator', 'publish');
+
+/** Watching a subject is a job. */
+export const liveSubjectsContract = {
+  'query:request': operation({
+    access: sending,
+    args: shape<SubjectRequestArgs>({
+      account,
+      subject: text,
+      headers: publishedHeaders,
+      body: v.instance(Uint8Array),
+      wait: upTo(maxReplyWait),
+    }),
+    value: typed<RequestEnding>(),
+    audit: {
+      entry: (asked) => ({ kind: 'request', account: asked.account, item: asked.subject }),
+      end: (ending) => {
+        if (ending.kind === 'reply') return serviceErrorOf(ending.headers) ? { outcome: failed('serviceError') } : {};
+        return { outcome: ending.kind === 'timeout' ? unconfirmed : failed(ending.kind) };
+      },
+    },
+    tenant: { rate: 'changes' },
+  }),
+  'query:trace': operation({
+    access: sending,
+    args: shape<TraceArgs>({ account, subject: text }),
+    value: typed<TraceOutcome>(),
+    audit: 'readsOnly',
+    tenant: { rate: 'changes' },
+  }),
+};

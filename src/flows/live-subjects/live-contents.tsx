@@ -1,0 +1,40 @@
+import { Download } from 'lucide-react';
+import type { AccountId } from '../../domain/base/ids';
+import type { HeaderLines } from '../../domain/publishing/publish';
+import { Button } from '../../ui/button';
+import { saveFile } from '../../ui/save-file';
+import { useTranslation } from '../../ui/translate';
+import { Headers } from '../messages/message-reader';
+import { MessageBody } from '../messages/protobuf/message-body';
+
+interface LiveContentsProps {
+  readonly account: AccountId;
+  /** Selects the Protobuf rule. */
+  readonly subject: string;
+  readonly headers: HeaderLines;
+  readonly body: Uint8Array;
+  readonly fileName: string;
+}
+
+/** The headers and the body of a watched message or of a reply. */
+export function LiveContents({ fileName, ...message }: LiveContentsProps) {
+  const { t } = useTranslation();
+  const { headers, body } = message;
+  return (
+    <>
+      <Headers headers={{ kind: 'read', fields: headers }} />
+      <section className="flex shrink-0 flex-col gap-2">
+        <div className="flex flex-wrap items-center justify-between gap-2">
+          <h3 className="type-label text-text-3">{t('messages:body.title')}</h3>
+          {body.length > 0 && (
+            <Button size="small" onClick={() => saveFile(new Blob([new Uint8Array(body)]), fileName)}>
+              <Download size={14} aria-hidden />
+              {t('messages:body.download')}
+            </Button>
+          )}
+        </div>
+        {body.length === 0 ? <p className="text-text-2">{t('messages:body.none')}</p> : <MessageBody {...message} />}
+      </section>
+    </>
+  );
+}

@@ -1,0 +1,110 @@
+import { useMemo } from 'react';
+import { isSubset } from '../../domain/base/subjects';
+import { maxReplyWait, sendingRefusal } from '../../domain/live-subjects/request';
+import type { SubjectWatchArgs } from '../../domain/live-subjects/watch';
+import { bodyOf } from '../../domain/publishing/body-file';
+import { emptyDraft, faultsOf, headerLinesOf, isFaultless } from '../../domain/publishing/publish-draft';
+import { matchesStreamSubjects } from '../../domain/publishing/publish-subject';
+import { useAccountNames } from '../../state/account/use-account-names';
+import { useStreams } from '../../state/cluster/use-streams';
+import { formatDuration } from '../../text/format';
+import { fullName } from '../../text/name-label';
+import { Select } from '../../ui/field';
+import { Notice } from '../../ui/notice';
+import { Panel } from '../../ui/panel';
+import { useTranslation } from '../../ui/translate';
+import { GuardedButton } from '../guard/guarded-button';
+import { named } from '../guard/questions';
+import { EncodingField, useEncoded } from '../messages/protobuf/encoding-field';
+import { BodyField, Headers } from '../publishing/publish-form';
+import { RequestResults } from './request-results';
+import { TargetFields, targetRefusal, type SubjectTarget } from './target-fields';
+import type { Requests } from './use-requests';
+
+const waits = [1000, 5000, maxReplyWait];
+
+interface RequestPartProps {
+  readonly target: SubjectTarget;
+  readonly requests: Requests;
+  /** The watch that this page is running. */
+  readonly watched: SubjectWatchArgs | undefined;
+}
+
+/** The form of a request, next to the replies. */
+export function RequestPart({ target, requests, watched }: RequestPartProps) {
+  const { t } = useTranslation();
+  const nameOf = useAccountNames();
+  const { account, subject } = target;
+  const { change, isWaiting } = requests;
+  const { wait, type, file, body: text } = requests.draft;
+  const draft = { ...emptyDraft, ...requests.draft, subject };
+  const form = { draft, faults: faultsOf(draft), model: null, onChange: change };
+  const headers = headerLinesOf(draft);
+  const encoded = useEncoded(account, file === null ? type : '', text);
+  const hasOrder = sendingRefusal(subject, headers) === 'serverHeader';
+  const refused =
+    targetRefusal(t, target, 'send') ??
+    (hasOrder ? t('client:notSent.serverHeader') : undefined) ??
+    (isFaultless(form.faults) && encoded?.ok !== false ? undefined : t('client:publish.faulty')) ??
+    (isWaiting ? t('live-subjects:request.waiting') : undefined);
+  const send = () => {
+    target.onUse();
+    void requests.send({ account, subject, headers, wait, body: encoded?.ok ? encoded.value : bodyOf(text, file) });
+  };
+  const question = () => ({
+    action: 'request',
+    summary: t('live-subjects:request.question', { subject: named(subject), account: named(nameOf(account)) }),
+  });
+  return (
+    <div className="grid items-start gap-4 @4xl:grid-cols-2">
+      <Panel title={t('live-subjects:request.tab')}>
+        <form noValidate className="flex flex-col gap-4" onSubmit={(event) => event.preventDefault()}>
+          <div className="flex flex-wrap items-start gap-x-3 gap-y-2">
+            <TargetFields target={target} use="send" />
+          </div>
+          <BodyField {...form} />
+          {file === null && (
+            <EncodingField
+              {...{ account, subject, headers, type, encoded }}
+              onType={(name) => change({ type: name })}
+            />
+          )}
+          <Headers {...form} />
+          {hasOrder && <p className="text-crit-ink">{t('client:notSent.serverHeader')}</p>}
+          <StoredNotice target={target} />
+          {watched?.account === account && subject !== '' && isSubset(subject, watched.subject) && (
+            <Notice tone="warn" title={t('live-subjects:request.watched')} />
+          )}
+          <div className="flex flex-wrap items-end gap-3">
+            <Select
+              label={t('live-subjects:request.wait')}
+              value={String(wait)}
+              options={waits.map((ms) => ({ value: String(ms), label: formatDuration(ms) }))}
+              onValue={(ms) => change({ wait: Number(ms) })}
+            />
+            <GuardedButton type="submit" look="primary" className="h-8" {...{ refused, question }} onConfirm={send}>
+              {t(isWaiting ? 'live-subjects:request.waiting' : 'live-subjects:request.send')}
+            </GuardedButton>
+          </div>
+        </form>
+      </Panel>
+      <RequestResults sent={requests.sent} />
+    </div>
+  );
+}
+
+/** Warns that a request to a stream's subject is stored like any message. */
+function StoredNotice({ target: { account, subject } }: Pick<RequestPartProps, 'target'>) {
+  const { t } = useTranslation();
+  const { rows } = useStreams();
+  const storing = useMemo(
+    () => rows.find((one) => one.account === account && matchesStreamSubjects(one.config?.subjects ?? [], subject)),
+    [rows, account, subject],
+  );
+  if (storing === undefined || subject === '') return null;
+  return (
+    <Notice tone="warn" title={t('live-subjects:request.stored', { stream: fullName(storing.name) })}>
+      {t('live-subjects:request.storedBody')}
+    </Notice>
+  );
+}

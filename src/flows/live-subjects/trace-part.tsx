@@ -1,0 +1,90 @@
+import { useState, type SubmitEvent } from 'react';
+import type { DoubtfulServer } from '../../domain/live-subjects/trace';
+import { useRunAccountQuery, type AccountQueryResult } from '../../state/account/use-account-query';
+import { useLevel } from '../../state/sign-in/use-level';
+import { literal } from '../../text/literal';
+import { fullName } from '../../text/name-label';
+import { Button } from '../../ui/button';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { currentTime } from '../../ui/use-now';
+import { describeQueryFailure } from '../account/failure-text';
+import { TargetFields, targetRefusal, type SubjectTarget } from './target-fields';
+import { TraceDrawing } from './trace-drawing';
+
+const maxServersNamed = 10;
+
+interface Traced {
+  readonly subject: string;
+  readonly at: number;
+  readonly result: AccountQueryResult<'trace'>;
+}
+
+/** Traces a subject, and draws the result. */
+export function TracePart({ target }: { readonly target: SubjectTarget }) {
+  const { t } = useTranslation();
+  const ask = useRunAccountQuery();
+  const [traced, setTraced] = useState<Traced | 'tracing' | null>(null);
+  const { account, subject } = target;
+  const isTracing = traced === 'tracing';
+  const refused = isTracing ? t('live-subjects:trace.tracing') : targetRefusal(t, target, 'send');
+  const trace = async (event: SubmitEvent) => {
+    event.preventDefault();
+    if (refused !== undefined) return;
+    target.onUse();
+    setTraced('tracing');
+    const result = await ask('trace', { account, subject });
+    setTraced({ subject, at: currentTime(), result });
+  };
+  return (
+    <>
+      <form noValidate className="flex flex-wrap items-start gap-x-3 gap-y-2" onSubmit={(event) => void trace(event)}>
+        <TargetFields target={target} use="send" />
+        <div className="pt-5">
+          <Button type="submit" look="primary" className="h-8" refused={refused}>
+            {t(isTracing ? 'live-subjects:trace.tracing' : 'live-subjects:trace.start')}
+          </Button>
+        </div>
+      </form>
+      {traced !== null && !isTracing && <Outcome {...traced} />}
+    </>
+  );
+}
+
+function Outcome({ subject, at, result }: Traced) {
+  const { t } = useTranslation();
+  if (!result.ok) {
+    const isDenied = 'kind' in result.error && result.error.kind === 'denied';
+    return (
+      <Notice tone="crit" announce title={describeQueryFailure(t, result.error)}>
+        {isDenied && t('live-subjects:trace.deniedBody')}
+      </Notice>
+    );
+  }
+  if (result.value.kind === 'refused') return <Refusal servers={result.value.servers} />;
+  return <TraceDrawing subject={subject} at={at} reports={result.value.reports} />;
+}
+
+function Refusal({ servers }: { readonly servers: readonly DoubtfulServer[] }) {
+  const { t } = useTranslation();
+  const isBlind = useLevel() === 'account' && servers.length === 0;
+  return (
+    <Notice tone="warn" announce title={t('live-subjects:trace.refused')}>
+      <p>{t(isBlind ? 'live-subjects:trace.refusedBlind' : 'live-subjects:trace.refusedBody')}</p>
+      <ul data-testid="doubtful-servers" className="list-inside list-disc wrap-anywhere">
+        {servers.slice(0, maxServersNamed).map(({ name, version }) => (
+          <li key={name}>
+            {version !== null
+              ? t('live-subjects:trace.old', { server: fullName(name), version: literal(version) })
+              : name === ''
+                ? t('live-subjects:trace.unnamed')
+                : t('live-subjects:trace.unknown', { server: fullName(name) })}
+          </li>
+        ))}
+        {servers.length > maxServersNamed && (
+          <li>{t('incidents:more', { count: servers.length - maxServersNamed })}</li>
+        )}
+      </ul>
+    </Notice>
+  );
+}

@@ -1,0 +1,24 @@
+import { useMemo } from 'react';
+import { may } from '../../contract/contract';
+import { mayStart } from '../../contract/job-rights';
+import { isLiteral } from '../../domain/base/subjects';
+import { useFlows } from '../flows';
+import { useRights } from '../sign-in/use-person';
+
+export const subjectTools = ['watch', 'request', 'trace'] as const;
+export type SubjectTool = (typeof subjectTools)[number];
+
+/** Which of watching, requesting and tracing this page offers. */
+export function useSubjectTools(): readonly SubjectTool[] {
+  const isOffered = useFlows().LiveSubjects !== undefined;
+  const rights = useRights();
+  return useMemo(() => {
+    if (!isOffered || rights === null) return [];
+    return subjectTools.filter((tool) => (tool === 'watch' ? mayStart(rights, tool) : may(rights, `query:${tool}`)));
+  }, [isOffered, rights]);
+}
+
+/** A subject with wildcards can only be watched. */
+export function toolsFor(tools: readonly SubjectTool[], subject: string): readonly SubjectTool[] {
+  return tools.filter((tool) => tool === 'watch' || isLiteral(subject));
+}
