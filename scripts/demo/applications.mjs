@@ -11,6 +11,7 @@ import { Watcher } from './watcher.mjs';
 
 /** @typedef {import('nats.ws').NatsConnection} NatsConnection */
 /** @typedef {{ rate: number, run: (connection: NatsConnection) => Promise<unknown> }} Job `rate`: runs per second */
+/** @typedef {{ subject: string, respond: (request: import('nats.ws').Msg) => void }} Service */
 /** @typedef {{ batch: number, pauseMs: number }} Pace how many messages a worker pulls, and how long it rests afterwards */
 
 /**
@@ -29,6 +30,7 @@ import { Watcher } from './watcher.mjs';
  * @property {import('../cluster/server.mjs').ServerInfo} [leaf] where it connects; by default, to any other server
  * @property {readonly Job[]} [jobs]
  * @property {readonly Worker[]} [workers]
+ * @property {readonly Service[]} [services]
  * @property {readonly import('./tables.mjs').Watching[]} [watchers]
  */
 
@@ -53,9 +55,11 @@ export async function startApplications(cluster, applications) {
  * @param {import('../cluster/cluster.mjs').Cluster} cluster
  * @param {Application} application
  */
-async function start(cluster, { name, account, leaf, jobs = [], workers = [], watchers = [] }) {
+async function start(cluster, { name, account, leaf, jobs = [], workers = [], services = [], watchers = [] }) {
   const connection = await connectAs(cluster, account, leaf && [leaf], name, leavesFrozenServer);
   const watching = watchers.map((watcher) => new Watcher(connection, watcher));
+  for (const { subject, respond } of services)
+    connection.subscribe(subject, { queue: name, callback: (error, request) => error ?? respond(request) });
   let ticks = 0;
   const timer = setInterval(() => {
     ticks += 1;

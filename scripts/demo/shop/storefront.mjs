@@ -3,7 +3,9 @@
 import { publishJson } from '../applications.mjs';
 import { between, newId, oneOf } from '../random.mjs';
 import { newCustomerId, newOrder } from './orders.mjs';
+import { pricing } from './prices.mjs';
 import { products } from './products.mjs';
+import { askForStock, stockService } from './stock.mjs';
 
 /** @typedef {import('../applications.mjs').Job['run']} Run */
 
@@ -45,6 +47,7 @@ const account = 'app';
 const visitors = [
   { rate: 3, run: view },
   { rate: 0.5, run: search },
+  { rate: 0.5, run: askForStock },
   { rate: 0.25, run: fillCart },
 ];
 
@@ -52,6 +55,8 @@ const visitors = [
 export const storefrontApplications = [
   { name: 'storefront-1', account, jobs: visitors },
   { name: 'storefront-2', account, jobs: visitors },
+  stockService,
+  pricing,
   { name: 'campaign-scheduler', account, jobs: [{ rate: 1, run: notify }] },
   {
     name: 'notifier',

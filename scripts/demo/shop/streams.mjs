@@ -98,6 +98,15 @@ const ofApp = [
   },
   {
     account: 'app',
+    config: {
+      name: 'PRICES',
+      description: 'Changes of prices, in Protobuf',
+      subjects: ['prices.changed.*'],
+      ...recent,
+    },
+  },
+  {
+    account: 'app',
     config: { name: 'PAGE_VIEWS', description: 'Pages that visitors opened', subjects: ['web.viewed.*'], ...recent },
     consumers: [pull('recommendations', 'Learns which products are viewed together')],
   },
