@@ -82,7 +82,7 @@ async function beginOf(deps: PipelineDeps, order: JobRequest, page: QueryingPage
     case 'keys':
       return keysJob(deps, order.args, page);
     case 'watch':
-      return watchJob(deps, order.args, page.closed);
+      return watchJob(deps, order.args, page);
     case 'upload':
       return uploadJob(deps, order.args);
     case 'download':

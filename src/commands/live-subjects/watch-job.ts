@@ -1,7 +1,9 @@
 import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { QueryingPage } from '../../domain/account/querying-page';
 import { accountInKey } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
-import { maxWatchLag, type SubjectWatchArgs } from '../../domain/live-subjects/watch';
+import { inboxPrefixOf } from '../../domain/live-subjects/request';
+import { isWithheld, isWithheldFromTenant, maxWatchLag, type SubjectWatchArgs } from '../../domain/live-subjects/watch';
 import { err, ok } from '../../lib/result';
 import { filterOf, listen } from '../../transport/account-listen';
 import type { ServerLink } from '../../transport/link';
@@ -17,8 +19,8 @@ import { WatchSample } from './watch-sample';
 const checkEvery: DurationMs = 250;
 
 /** Subscribes to a subject on a connection of its own, so that a flood holds up nothing else of the account. */
-export async function watchJob(deps: PipelineDeps, args: SubjectWatchArgs, signal: AbortSignal): Queried<JobStarter> {
-  const transport = await accountLink(deps, args.account, signal);
+export async function watchJob(deps: PipelineDeps, args: SubjectWatchArgs, page: QueryingPage): Queried<JobStarter> {
+  const transport = await accountLink(deps, args.account, page.closed);
   if (!transport.ok) return transport;
   const subject = filterOf(args.subject);
   if (subject === null) return err({ kind: 'unsendable' });
@@ -27,8 +29,10 @@ export async function watchJob(deps: PipelineDeps, args: SubjectWatchArgs, signa
     ({ stream, config }) => config?.deliverSubject === subject && accountInKey(stream) === args.account,
   );
   if (isDeliverSubject) return err({ kind: 'notSent', reason: 'deliverSubject' });
+  const inboxPrefix = inboxPrefixOf(transport.value.inbox());
+  const withholds = page.service?.tenant ? (on: string) => isWithheldFromTenant(on, inboxPrefix) : isWithheld;
   return ok((context) => {
-    const watch = new SubjectWatch(deps.clock, context);
+    const watch = new SubjectWatch(deps.clock, context, new WatchSample(withholds));
     return {
       report: (after) => ({ report: watch.report(after) }),
       run: () => watch.run(transport.value, subject, args.duration),
@@ -40,7 +44,6 @@ export async function watchJob(deps: PipelineDeps, args: SubjectWatchArgs, signa
 type Ending = AccountQueryFailure | null;
 
 class SubjectWatch {
-  readonly #sample = new WatchSample();
   #revision = firstRevision;
   #since: LocalMs | null = null;
   #isOverrun = false;
@@ -48,11 +51,12 @@ class SubjectWatch {
   constructor(
     private readonly clock: PipelineDeps['clock'],
     private readonly context: JobContext,
+    private readonly sample: WatchSample,
   ) {}
 
   report(after: number) {
-    const messages = this.#sample.after(after);
-    return { kind: 'watch', ...this.#sample.counts, since: this.#since, isOverrun: this.#isOverrun, messages } as const;
+    const messages = this.sample.after(after);
+    return { kind: 'watch', ...this.sample.counts, since: this.#since, isOverrun: this.#isOverrun, messages } as const;
   }
 
   async run(transport: Transport, subject: Subject, duration: DurationMs): Promise<Ending> {
@@ -63,7 +67,7 @@ class SubjectWatch {
     const undo: Unsubscribe[] = [() => link.drop()];
     return new Promise<Ending>((end) => {
       listen(link, subject, {
-        message: (on, read) => this.#sample.offer(on, read, this.clock.now(), this.#revision) && this.#changed(),
+        message: (on, read) => this.sample.offer(on, read, this.clock.now(), this.#revision) && this.#changed(),
         denied: () => end({ kind: 'denied' }),
       });
       undo.push(
@@ -89,8 +93,8 @@ class SubjectWatch {
       this.#isOverrun = !isInTime;
       if (!isInTime) break;
       this.#since ??= this.clock.now();
-      if (reported !== this.#sample.counts.received) this.#changed();
-      reported = this.#sample.counts.received;
+      if (reported !== this.sample.counts.received) this.#changed();
+      reported = this.sample.counts.received;
     }
     return null;
   }

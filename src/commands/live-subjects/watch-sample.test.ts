@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { localMs } from '../../domain/base/time';
-import { maxWatchedBytes, maxWatchRate } from '../../domain/live-subjects/watch';
+import { isWithheld, isWithheldFromTenant, maxWatchedBytes, maxWatchRate } from '../../domain/live-subjects/watch';
 import { WatchSample } from './watch-sample';
 
 /** Offers messages at one time, each at the revision of its number. */
@@ -10,7 +10,7 @@ function offer(sample: WatchSample, count: number, at: number, body = new Uint8A
 }
 
 it('holds the first messages of each second, and counts the rest', () => {
-  const sample = new WatchSample();
+  const sample = new WatchSample(isWithheld);
   offer(sample, maxWatchRate.messages + 3, 0);
   offer(sample, 2, 999);
   offer(sample, 1, 1000);
@@ -20,7 +20,7 @@ it('holds the first messages of each second, and counts the rest', () => {
 });
 
 it('cuts a large body, and limits the bytes of a second', () => {
-  const sample = new WatchSample();
+  const sample = new WatchSample(isWithheld);
   offer(sample, 5, 0, new Uint8Array(maxWatchedBytes + 1));
   const sizes = [maxWatchedBytes, maxWatchedBytes + 1];
   expect(sample.after(0).map(({ body, size }) => [body.length, size])).toEqual([sizes, sizes]);
@@ -28,7 +28,7 @@ it('cuts a large body, and limits the bytes of a second', () => {
 });
 
 it('drops while the page does not read, and goes on once it has', () => {
-  const sample = new WatchSample();
+  const sample = new WatchSample(isWithheld);
   for (let second = 0; second < 10; second += 1) offer(sample, maxWatchRate.messages, second * 1000);
   expect(sample.after(0)).toHaveLength(4 * maxWatchRate.messages);
   sample.after(Infinity);
@@ -37,8 +37,15 @@ it('drops while the page does not read, and goes on once it has', () => {
 });
 
 it('withholds what is under $SYS, also behind a prefix', () => {
-  const sample = new WatchSample();
+  const sample = new WatchSample(isWithheld);
   for (const subject of ['$SYS.REQ.USER.AUTH', 'imported.$SYS.ACCOUNT.A.CONNECT'])
     offer(sample, 1, 0, undefined, subject);
   expect([sample.counts.withheld, sample.after(0)]).toEqual([2, []]);
+});
+
+it('withholds from a tenant what can name the service or another account', () => {
+  const sample = new WatchSample((subject) => isWithheldFromTenant(subject, 'replies.'));
+  for (const subject of ['$SYS.REQ.USER.INFO', '$JS.EVENT.ADVISORY.API', 'replies.a.1', 'orders.replies.a'])
+    offer(sample, 1, 0, undefined, subject);
+  expect([sample.counts.withheld, sample.after(0).map(({ subject }) => subject)]).toEqual([3, ['orders.replies.a']]);
 });

@@ -1,11 +1,5 @@
 import type { LocalMs } from '../../domain/base/time';
-import {
-  isWithheld,
-  maxWatchedBytes,
-  maxWatchRate,
-  type WatchCounts,
-  type WatchedMessage,
-} from '../../domain/live-subjects/watch';
+import { maxWatchedBytes, maxWatchRate, type WatchCounts, type WatchedMessage } from '../../domain/live-subjects/watch';
 import type { PulledMessage } from '../../transport/account-client';
 
 /** What waits for a page that reads slowly, in seconds at the full rate. */
@@ -25,11 +19,13 @@ export class WatchSample {
   #unreadBytes = 0;
   #second = { began: -Infinity, messages: 0, bytes: 0 };
 
+  constructor(private readonly isWithheld: (subject: string) => boolean) {}
+
   /** Returns whether the message is held. `read` is called only then, which keeps a flood cheap. */
   offer(subject: string, read: () => PulledMessage, at: LocalMs, revision: number): boolean {
     this.counts.received += 1;
     if (at - this.#second.began >= 1000) this.#second = { began: at, messages: 0, bytes: 0 };
-    const loss = isWithheld(subject) ? 'withheld' : this.#isFull() ? 'dropped' : null;
+    const loss = this.isWithheld(subject) ? 'withheld' : this.#isFull() ? 'dropped' : null;
     if (loss !== null) {
       this.counts[loss] += 1;
       return false;

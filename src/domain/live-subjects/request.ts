@@ -22,6 +22,9 @@ export type RequestEnding = { readonly took: DurationMs } & (
 
 export type LiveSubjectRefusal = 'serverSubject' | 'replySubject' | 'serverHeader' | 'systemAccount' | 'deliverSubject';
 
+/** What all reply subjects of a connection start with, given one of them. It ends with a dot. */
+export const inboxPrefixOf = (inbox: string) => inbox.replace(/[^.]*$/, '');
+
 /**
  * Why a request or a trace may not be sent. A `Nats-` header is an order to the servers, such as a rollup, which only
  * the form for publishing plans and confirms. `inbox`: any reply subject of the connection, whose replies a message
@@ -29,7 +32,7 @@ export type LiveSubjectRefusal = 'serverSubject' | 'replySubject' | 'serverHeade
  */
 export function sendingRefusal(subject: string, headers: HeaderLines, inbox = '_INBOX.'): LiveSubjectRefusal | null {
   if (isServerSubject(subject) || isReservedSubject(subject)) return 'serverSubject';
-  if (subject.startsWith('_INBOX.') || subject.startsWith(inbox.replace(/[^.]*$/, ''))) return 'replySubject';
+  if (subject.startsWith('_INBOX.') || subject.startsWith(inboxPrefixOf(inbox))) return 'replySubject';
   return headers.some(([name]) => /^nats-/i.test(name)) ? 'serverHeader' : null;
 }
 

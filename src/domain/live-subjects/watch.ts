@@ -55,3 +55,11 @@ export interface SubjectWatchReport extends WatchCounts {
 export function isWithheld(subject: string): boolean {
   return subject.includes('$SYS.');
 }
+
+/**
+ * JetStream's requests and advisories name the service's users and their addresses, and the replies to the service can
+ * name other accounts, as a trace does. `inboxPrefix`: of the service's connection to the account.
+ */
+export function isWithheldFromTenant(subject: string, inboxPrefix: string): boolean {
+  return isWithheld(subject) || subject.includes('$JS.') || subject.startsWith(inboxPrefix);
+}

@@ -16,6 +16,7 @@ import { ConnectionNotice } from '../account/connection-notice';
 import { RequestPart } from './request-part';
 import type { SubjectTarget } from './target-fields';
 import { TracePart } from './trace-part';
+import { useFirstField } from './use-first-field';
 import { useLikelyAccount } from './use-likely-account';
 import { useRequests } from './use-requests';
 import { WatchPart } from './watch-part';
@@ -62,6 +63,7 @@ function Tools({ tool, accounts }: ToolsProps) {
   const { own, name } = useOwnConnection(account);
   const watching = useSubjectWatch();
   const requests = useRequests();
+  const container = useFirstField(account !== '');
   if (account === '') return <AccountGuess accounts={accounts} />;
 
   const subject = typed.text.trim();
@@ -82,7 +84,7 @@ function Tools({ tool, accounts }: ToolsProps) {
     href: paths.liveSubject(cluster, { tool: id, account, subject }),
   }));
   return (
-    <>
+    <div ref={container} className="contents">
       <LinkTabs label={t('live-subjects:title')} tabs={tabs} current={tool} />
       <ConnectionNotice account={account} name={name} own={own} />
       {tool === 'watch' && (
@@ -102,7 +104,7 @@ function Tools({ tool, accounts }: ToolsProps) {
         />
       )}
       {tool === 'trace' && <TracePart target={target} />}
-    </>
+    </div>
   );
 }
 

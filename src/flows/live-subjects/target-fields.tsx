@@ -54,6 +54,7 @@ export function TargetFields({ target, use }: { readonly target: SubjectTarget; 
       <div className="min-w-44 flex-1">
         <TextField
           label={t('messages:subject')}
+          name="subject"
           mono
           value={target.typed}
           error={subject === '' ? undefined : subjectFault(t, subject, use)}

@@ -40,7 +40,7 @@ export default {
       filtered: 'Filtered out: {{number}}',
       dropped: 'Dropped over the rate limit: {{number}}',
       displaced: 'Displaced by newer ones: {{number}}',
-      withheld: 'Withheld under $SYS: {{number}}',
+      withheld: 'Withheld: {{number}}',
     },
     countHint: {
       received: 'The other figures add up to this one.',
@@ -48,7 +48,8 @@ export default {
       filtered: 'These do not contain the text of the filter.',
       dropped: 'A watch shows up to {{rate}} messages and {{size}} a second. Watch a narrower subject to see all.',
       displaced: 'The list keeps up to {{listed}} messages, and fewer if they are large.',
-      withheld: 'Messages under $SYS can contain credentials, so they are never shown.',
+      withheld:
+        'Messages under $SYS can contain credentials, so they are never shown. A tenant is not shown those under $JS or to inboxes either.',
     },
     number: 'Number',
     replyTo: 'Reply to',

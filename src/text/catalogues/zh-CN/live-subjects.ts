@@ -39,7 +39,7 @@ export default {
       filtered: '已筛除：{{number}}',
       dropped: '因超出速率而丢弃：{{number}}',
       displaced: '被较新的消息挤出：{{number}}',
-      withheld: '$SYS 下未显示：{{number}}',
+      withheld: '不予显示：{{number}}',
     },
     countHint: {
       received: '其余数字之和等于此数。',
@@ -47,7 +47,7 @@ export default {
       filtered: '这些消息不含筛选文本。',
       dropped: '监听每秒最多显示 {{rate}} 条消息和 {{size}}。要查看全部，请监听范围更小的主题。',
       displaced: '列表最多保留 {{listed}} 条消息；消息较大时则更少。',
-      withheld: '$SYS 下的消息可能包含凭据，因此从不显示。',
+      withheld: '$SYS 下的消息可能包含凭据，因此从不显示。租户也看不到 $JS 下的消息和发往收件箱的消息。',
     },
     number: '编号',
     replyTo: '回复至',
