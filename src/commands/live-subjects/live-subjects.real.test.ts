@@ -32,7 +32,8 @@ describeLines('2.10')('live subjects on nats-server %s', (line) => {
     outside = await connectAs(cluster, 'app', undefined, 'outside');
     const manager = await outside.jetstreamManager();
     await manager.streams.add({ name: 'LOG', subjects: ['log.>'] });
-    await manager.consumers.add('LOG', { durable_name: 'pushed', deliver_subject: 'pushed' });
+    const pushed = { durable_name: 'pushed', deliver_subject: 'pushed' };
+    await manager.consumers.add('LOG', pushed);
     const page = startTestPage({ commands: () => Promise.resolve(createCommands) });
     await page.call('connect', {
       urls: cluster.servers.map(({ wsUrl }) => wsUrl),

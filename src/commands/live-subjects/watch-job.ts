@@ -82,7 +82,8 @@ class SubjectWatch {
   /** A PONG comes after all that the server has for this connection, so its delay is the lag. Ends with the job or the link. */
   async #keepPace(link: ServerLink): Promise<null> {
     const { signal, pause } = this.context;
-    for (let reported = -1; !signal.aborted; await pause(checkEvery)) {
+    let reported = -1;
+    while (!signal.aborted) {
       const isInTime = await new Promise<boolean>((resolve, reject) => {
         const cancel = this.clock.after(maxWatchLag, () => resolve(false));
         link
@@ -95,6 +96,7 @@ class SubjectWatch {
       this.#since ??= this.clock.now();
       if (reported !== this.sample.counts.received) this.#changed();
       reported = this.sample.counts.received;
+      await pause(checkEvery);
     }
     return null;
   }

@@ -5,7 +5,7 @@ import type { WatchList } from './watch-list';
 
 /**
  * The lines of a saved watch: the messages that its filter lets through, oldest first, and a summary that accounts for
- * all others. Public format: docs/use/live-subjects.md.
+ * all others. Public format: docs/reference/files.md#watches.
  */
 export function watchLines(subject: string, list: WatchList, saved: readonly WatchedMessage[]): string[] {
   const { received, dropped, withheld, displaced } = list;

@@ -51,6 +51,14 @@ export interface SubjectWatchReport extends WatchCounts {
   readonly messages: readonly WatchedMessage[];
 }
 
+/**
+ * Whether a subject can match clients' inboxes, as far as they have the usual prefix. A pull request lasts while anyone
+ * subscribes to its inbox, so such a watch can receive a delivery in place of a client that is gone.
+ */
+export function coversInboxes(subject: string): boolean {
+  return /^(>$|\*\.|_INBOX[._])/.test(subject);
+}
+
 /** What the servers send under `$SYS` can hold credentials, as the requests to an auth callout do. */
 export function isWithheld(subject: string): boolean {
   return subject.includes('$SYS.');
