@@ -58,7 +58,8 @@ const publishByScope = {
  * @property {string} account its public key in operator mode, otherwise its name
  * @property {string} inboxPrefix of this user alone, so that it cannot read the replies to others
  * @property {readonly string[]} scopes unknown ones grant nothing
- * @property {readonly string[]} [subjects] to which the scope `publish` may also publish, such as `orders.>`
+ * @property {readonly string[]} [subjects] to which the scope `publish` may also publish and send requests, such as `orders.>`
+ * @property {readonly string[]} [watchedSubjects] which the scope `messages` may also watch. They must not cover any inbox.
  * @property {boolean} [listsClients] Off by default: older servers show other clients' tokens and bearer JWTs in `CONNZ`.
  */
 
@@ -66,7 +67,8 @@ const publishByScope = {
  * @param {Tenant} tenant
  * @returns {{ pub: { allow: string[] }, sub: { allow: string[] } }} as in the `nats` claims of a user JWT
  */
-export function tenantPermissions({ account, inboxPrefix, scopes, subjects = [], listsClients = false }) {
+export function tenantPermissions(tenant) {
+  const { account, inboxPrefix, scopes, subjects = [], watchedSubjects = [], listsClients = false } = tenant;
   for (const token of [account, ...inboxPrefix.split('.')])
     if (!/^[^\s.*>]+$/.test(token))
       throw new Error('an account or an inbox prefix must not contain wildcards or spaces');
@@ -77,5 +79,10 @@ export function tenantPermissions({ account, inboxPrefix, scopes, subjects = [],
     ...(scopes.includes('publish') ? subjects : []),
     ...(listsClients ? ['$SYS.REQ.ACCOUNT.PING.CONNZ'] : []),
   ];
-  return { pub: { allow: [...new Set(publish)] }, sub: { allow: [`${inboxPrefix}.>`, '$JS.EVENT.ADVISORY.>'] } };
+  const subscribe = [
+    `${inboxPrefix}.>`,
+    '$JS.EVENT.ADVISORY.>',
+    ...(scopes.includes('messages') ? watchedSubjects : []),
+  ];
+  return { pub: { allow: [...new Set(publish)] }, sub: { allow: subscribe } };
 }

@@ -164,6 +164,7 @@ export const requestRows: readonly RequestRow[] = [
 export const subscriptionRows: readonly (readonly [subject: string, allowed: readonly User[]])[] = [
   ['>', []],
   ['orders.>', []],
+  ['stock.>', ['messages', 'all']],
   ['$KV.>', []],
   ['_INBOX.>', []],
   ['*.someone', []],

@@ -18,7 +18,12 @@ export function loginOf(name: string): Login {
 
 /** A user of ORDERS with what the reference back end grants for these scopes. */
 function tenantUser(name: string, granted: readonly Scope[], listsClients = false): AddedUser {
-  const tenant = { account: 'ORDERS', inboxPrefix: inboxOf(name), subjects: ['orders.>'] };
+  const tenant = {
+    account: 'ORDERS',
+    inboxPrefix: inboxOf(name),
+    subjects: ['orders.>'],
+    watchedSubjects: ['stock.>'],
+  };
   const { pub, sub } = tenantPermissions({ ...tenant, scopes: granted, listsClients });
   return { account: 'ORDERS', name, publish: pub.allow, subscribe: sub.allow };
 }
