@@ -12,7 +12,7 @@ const within = (folder, names) => names.split(/\s+/).map((name) => `${folder}/${
 
 const diagnosis = 'src/domain/cluster/diagnosis';
 const peerChanges = ['src/commands/peer-change/', ...within('src/domain/actions', 'arrival/ preconditions/')];
-const contents = 'account/ backups/ buckets/ messages/ publishing/';
+const contents = 'account/ backups/ buckets/ live-subjects/ messages/ publishing/';
 const exampleOf = (/** @type {string} */ name) => `docs/operate/examples/${name}`;
 
 /** @type {Readonly<Record<string, readonly string[]>>} */
@@ -119,6 +119,14 @@ export const guards = {
   ],
   'automation/slow-link': within('src/service', 'check/ maintenance/'),
   'automation/check': ['src/service/check/'],
+  'live-subjects/flood': [
+    ...within('src', 'commands/live-subjects/watch- domain/live-subjects/watch flows/live-subjects/watch'),
+    ...within('src', 'state/live-subjects/ transport/account-listen'),
+  ],
+  'live-subjects/trace': [
+    ...within('src', 'commands/live-subjects/ domain/live-subjects/trace flows/live-subjects/trace-'),
+    'src/wire/ops/trace-report',
+  ],
   'questions/steps': [
     ...within('src/domain/cluster', 'failure-impact/ placement/ raft-log/ topology/ trends/'),
     ...['src/engine/modules/', 'src/text/report/', 'src/pages/report/', 'src/pages/streams/subject-route/'],

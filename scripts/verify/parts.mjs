@@ -195,6 +195,16 @@ export const parts = {
     what: '`conclave check`, with and without the service, beside `nats server check` on five faults',
     ...checks('automation/check'),
   },
+  'live-subjects/flood': {
+    what: 'A watch at 100,000 messages a second: the counts add up, and the page, monitoring and other tenants do not wait',
+    ...checks('live-subjects/flood'),
+    load: 'alone',
+  },
+  'live-subjects/trace': {
+    what: 'Traces across a gateway, a leaf node and imports beside `nats trace`, and the refusal for a leaf node on 2.10',
+    ...checks('live-subjects/trace'),
+    needs: ['newest server and 2.10', 'browser', 'nats CLI'],
+  },
   'questions/steps': {
     what: 'Where a subject goes, what happened at a time, and the report: three steps each on the realistic cluster',
     ...checks('questions/steps'),

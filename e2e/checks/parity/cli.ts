@@ -51,11 +51,11 @@ interface ConnectionReport {
   };
 }
 
-/** Runs the real `nats` CLI as one of the demo's users. */
-export async function natsAs(cluster: Cluster, login: 'admin' | 'orders' | 'app') {
+/** Runs the real `nats` CLI as one of the demo's users, by default on the first server. */
+export async function natsAs(cluster: Cluster, login: 'admin' | 'orders' | 'app', on = cluster.servers[0]!) {
   const { path } = await ensureNatsCli();
   const { user, password } = cluster.logins[login];
-  const server = `nats://127.0.0.1:${cluster.servers[0]!.clientPort}`;
+  const server = `nats://127.0.0.1:${on.clientPort}`;
   const text = async (...words: readonly string[]) => {
     const env = { NATS_URL: server, NATS_USER: user, NATS_PASSWORD: password };
     const { code, stdout, output } = await run(path, ['--no-context', ...words], { env, timeoutMs: 30_000 });
@@ -74,6 +74,7 @@ export async function natsAs(cluster: Cluster, login: 'admin' | 'orders' | 'app'
     );
   return {
     labelled,
+    lines,
     request: async <Reply>(subject: string, body = '{}') =>
       JSON.parse(await text('request', '--raw', subject, body)) as Reply,
     connections: async (name: string) =>

@@ -1,0 +1,162 @@
+/** A watch on `>` while 100,000 messages a second are published. */
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import type { Browser, Page } from '@playwright/test';
+import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import type { JobUpdate } from '../../../src/domain/account/client-queries';
+import type { ServerModel } from '../../../src/domain/cluster/model/cluster-model';
+import type { SubjectWatchReport } from '../../../src/domain/live-subjects/watch';
+import { Codec } from '../../../src/engine/codec';
+import { excessOf, forWork, report, type Limit } from '../../../src/testing/bench-results';
+import { mainThreadTasks } from '../../bench/trace';
+import { openDemo, waitForOverview } from '../../support/console';
+import { bearer } from '../../support/frame-tokens';
+import { openFromPalette, startWatching, watchCounts } from '../../support/live-subjects';
+import { addConnection } from '../../support/login';
+import type { Visitor } from '../../support/operations';
+import { afterServices } from '../../support/service';
+import { expect, test } from '../../support/test';
+import { alpha, bravo, keyIn, serviceMark, startTwoAccounts, type TwoAccounts } from '../../support/two-accounts';
+import { startWorld } from '../../support/world';
+import { flood, floodRate, floodSeconds, sentToWatches } from './flood';
+
+const published = floodRate * floodSeconds;
+const query = <Value>(page: Visitor, name: string, args: unknown) => page.value<Value>('accountQuery', { name, args });
+
+function expectTimes(what: string, values: readonly number[], limit: Limit) {
+  const result = report(`${test.info().title}: ${what}`, 'ms', values, limit);
+  console.log(`${what}: median ${result.median.toFixed(1)} ms, longest ${result.max.toFixed(0)} ms, of ${result.n}`);
+  expect(values.length, what).toBeGreaterThan(5);
+  expect.soft(excessOf(result)).toBeNull();
+}
+
+async function floodAtFullRate(cluster: Cluster) {
+  const rate = await flood(cluster);
+  console.log(`published ${published} messages, ${rate} a second`);
+  expect(rate).toBeGreaterThan(0.95 * floodRate);
+}
+
+/** Floods the page's watch, and types into its filter meanwhile. */
+async function expectPageKeepsUp(browser: Browser, page: Page, cluster: Cluster) {
+  await startWatching(page);
+  const states = await page.getByTestId('answered').evaluateHandle((chip) => {
+    const seen = new Set([chip.dataset['state']]);
+    new MutationObserver(() => seen.add(chip.dataset['state'])).observe(chip, { attributes: true });
+    return seen;
+  });
+  await browser.startTracing(page, { categories: ['toplevel', 'disabled-by-default-devtools.timeline'] });
+  const flooding = floodAtFullRate(cluster);
+  const keys: number[] = [];
+  await expect(page.locator('[data-count="displaced"]')).toBeVisible({ timeout: floodSeconds * 1000 });
+  await page.getByLabel('Filter by text').focus();
+  for (const key of 'readings.1') {
+    const start = performance.now();
+    await page.keyboard.press(key);
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    keys.push(performance.now() - start);
+  }
+  await flooding;
+  expectTimes('tasks of the page', mainThreadTasks(await browser.stopTracing()), forWork({ max: 100 }));
+  expectTimes('from a key to the next frame', keys, forWork({ max: 300 }));
+  expect(await states.evaluate((seen) => [...seen]), 'all servers were in time').toEqual(['ok']);
+
+  // The account has other traffic too, so the servers say what the watch should have received.
+  await expect(async () => {
+    expect([(await watchCounts(page)).received]).toEqual(await sentToWatches(cluster));
+  }).toPass({ timeout: 15_000 });
+  const { received, ...parts } = await watchCounts(page);
+  console.log({ received, ...parts });
+  expect(received).toBeGreaterThanOrEqual(published);
+  expect(Object.values(parts).reduce((sum, count) => sum + count)).toBe(received);
+  await page.getByRole('button', { name: 'Stop', exact: true }).click();
+  await expect.poll(() => sentToWatches(cluster)).toEqual([]);
+}
+
+/** Runs `use` while another tenant reads a message again and again, and an administrator follows the servers. */
+async function besideOthers(world: TwoAccounts, use: () => Promise<unknown>) {
+  const administrator = await world.visitAs('administrator');
+  await administrator.watch('servers');
+  await world.clients.orders.jetstream().publish('bravo_subject', 'the small message');
+  const args = { stream: keyIn(bravo.account, 'bravo_only'), at: { kind: 'sequence', seq: 1 } };
+  const request = new Codec().encode({ type: 'req', id: 1, op: 'accountQuery', args: { name: 'message', args } });
+  const headers = bearer(world.tokens.get(`operator@${bravo.account}`)!);
+  const reads: number[] = [];
+  const reader = new Worker(new URL('../service/steady-reader.mjs', import.meta.url), {
+    workerData: { url: administrator.socket.url, headers, request, expected: 'the small message' },
+  }).on('message', (ms: number) => reads.push(ms));
+  afterServices(() => reader.terminate());
+  const nextRead = () => once(reader, 'message', { signal: AbortSignal.timeout(20_000) });
+  await nextRead();
+  await use();
+  // The reader stops at a read that fails.
+  await nextRead();
+  const servers = administrator.rows<ServerModel>('servers');
+  const polls = servers.flatMap(({ responseTime }) => responseTime ?? []);
+  expectTimes('reads of another tenant', reads, forWork({ max: 500 }));
+  expectTimes('liveness polls', polls, forWork({ max: 500 }));
+  expect(servers.filter(({ presence }) => presence.kind !== 'answering' || presence.late)).toEqual([]);
+  expect(world.service.output()).not.toMatch(/Lost the connection|Reconnected|Internal error/);
+}
+
+async function startTenants() {
+  const world = await startTwoAccounts(newestLine, [`operator@${bravo.account}`]);
+  afterServices(() => world.stop());
+  return world;
+}
+
+test('a flooded watch without the service', async ({ browser, page }) => {
+  const world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
+  afterServices(() => world.dispose());
+  await openDemo(page, world);
+  await openFromPalette(page, 'watch >', 'Watch >');
+  await addConnection(page, 'APP', world.cluster.logins.app);
+  await expectPageKeepsUp(browser, page, world.cluster);
+});
+
+test('a flooded watch through the service', async ({ browser, page }) => {
+  const world = await startTenants();
+  await page.goto(world.service.address);
+  await waitForOverview(page);
+  await openFromPalette(page, 'watch >', 'Watch >');
+  await page.getByRole('combobox', { name: 'Account' }).selectOption(alpha.account);
+  await besideOthers(world, () => expectPageKeepsUp(browser, page, world.cluster));
+});
+
+test('a tenant with as many flooded watches as its budget allows', async () => {
+  const world = await startTenants();
+  const openPage = () => world.visitFrame({ account: alpha.account });
+  const order = { kind: 'watch', args: { account: alpha.account, subject: '>', duration: 300_000 } };
+  const start = async () => {
+    const tenant = await openPage();
+    return { tenant, job: await query<number>(tenant, 'startJob', order) };
+  };
+  const jobs = await Promise.all(Array.from({ length: 5 }, start));
+  await expect(start()).rejects.toThrow('overBudget');
+  await expect.poll(async () => (await sentToWatches(world.cluster)).length).toBe(jobs.length);
+
+  const subjects = new Set<string>();
+  const follow = async ({ tenant, job }: (typeof jobs)[number]) => {
+    for (let after = 0, listed = 0; ;) {
+      const update = await query<JobUpdate>(tenant, 'readJob', { job, after });
+      const { received, dropped, withheld, isOverrun, messages } = update.report as SubjectWatchReport;
+      expect(Buffer.concat(tenant.received.splice(0)).includes(serviceMark)).toBe(false);
+      tenant.messages.length = 0;
+      for (const { subject } of messages) subjects.add(subject.split('.')[0]!);
+      [after, listed] = [update.revision, listed + messages.length];
+      if (update.end === null && received - withheld < published) continue;
+      expect(listed + dropped + withheld).toBe(received);
+      // Together they may be more than the service can count. A watch then ends, and says so.
+      expect(isOverrun || listed + dropped === published).toBe(true);
+      return { listed, dropped, withheld, isOverrun };
+    }
+  };
+  await besideOthers(world, async () => {
+    // This request and its advisory name the service's user.
+    await query(await openPage(), 'streamConfig', { stream: keyIn(alpha.account, 'shared') });
+    const [counts] = await Promise.all([Promise.all(jobs.map(follow)), floodAtFullRate(world.cluster)]);
+    console.log(counts);
+    expect(Math.min(...counts.map(({ withheld }) => withheld))).toBeGreaterThan(0);
+  });
+  expect([...subjects]).toEqual(['readings']);
+});
