@@ -1,6 +1,6 @@
 // @ts-check
 /** The tables of `docs/reference/performance.md` whose results the parts of `npm run verify` measure. */
-import { figure, limit, summary, summaryHead } from './cells.mjs';
+import { figure, limit, summary, summaryHead, worst } from './cells.mjs';
 
 /** @typedef {import('./cells.mjs').Cell} Cell */
 
@@ -14,6 +14,12 @@ const reads = (label, test) => {
   const name = `${test}: the reads of another tenant`;
   return [label, figure(name), figure(name, 'max'), limit(name)];
 };
+
+/** @param {string} label @param {string} test @returns {Cell[][]} */
+const besideWatches = (label, test) => [
+  worst(`Another tenant's read, beside ${label}`, `${test}: reads of another tenant`),
+  worst(`A liveness poll, beside ${label}`, `${test}: liveness polls`),
+];
 
 /** @param {string} label @param {string} fault @returns {Cell[]} */
 const atEachLevel = (label, fault) => [
@@ -54,6 +60,15 @@ export const verifyTables = {
     effort('Create a pull consumer and read from it', 'create a pull consumer and read from it'),
     effort('Restart a server, until its leaders are back', 'take a server out for a restart'),
     effort("Replace all of a dead server's replicas", 'replace every replica of a dead server'),
+  ],
+  'flooded watches': [
+    summaryHead,
+    ...['without the service', 'through the service'].flatMap((mode) => [
+      worst(`A task of the page, ${mode}`, `a flooded watch ${mode}: tasks of the page`),
+      worst(`From a key to the next frame, ${mode}`, `a flooded watch ${mode}: from a key to the next frame`),
+    ]),
+    ...besideWatches('one watch', 'a flooded watch through the service'),
+    ...besideWatches('five watches', 'a tenant with as many flooded watches as its budget allows'),
   ],
   'reads of tenants': [
     ['One tenant', "The other's median read", 'Its slowest', 'Limit'],
