@@ -140,5 +140,7 @@ describeLines('2.10')('live subjects on nats-server %s', (line) => {
         : { kind: 'refused', servers: [{ name: 'hub', version: cluster.version }] },
     );
     expect([await stored(), reader.getReceived()]).toEqual([0, 0]);
+    const kind = outcome.kind === 'traced' ? 'verified' : 'failed';
+    expect((await auditOf('trace')).at(-1)).toMatchObject({ account, item: 'log.a', outcome: { kind } });
   });
 });

@@ -39,7 +39,10 @@ export const liveSubjectsContract = {
     access: sending,
     args: shape<TraceArgs>({ account, subject: text }),
     value: typed<TraceOutcome>(),
-    audit: 'readsOnly',
+    audit: {
+      entry: (asked) => ({ kind: 'trace', account: asked.account, item: asked.subject }),
+      end: ({ kind }) => (kind === 'refused' ? { outcome: failed('serverInDoubt') } : {}),
+    },
     tenant: { rate: 'changes' },
   }),
 };

@@ -25,8 +25,8 @@ it('lists the newest first, and a repeated message once', () => {
 });
 
 it('counts what makes way, by number or by size', () => {
-  const many = withReport(emptyWatchList, reportOf(series(maxListed.messages + 7)));
-  expect([many.messages.length, many.displaced, many.messages.at(-1)?.number]).toEqual([maxListed.messages, 7, 8]);
+  const long = withReport(emptyWatchList, reportOf(series(maxListed.messages + 7)));
+  expect([long.messages.length, long.displaced, long.messages.at(-1)?.number]).toEqual([maxListed.messages, 7, 8]);
   const large = withReport(emptyWatchList, reportOf(series(40, { body: new Uint8Array(maxListed.bytes / 32) })));
   expect([large.messages.length, large.displaced]).toEqual([32, 8]);
 });

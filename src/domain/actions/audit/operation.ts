@@ -13,6 +13,7 @@ const natures = {
   publishMany: 'write',
   rollup: 'write',
   request: 'write',
+  trace: 'write',
   fetch: 'write',
   ack: 'write',
   nak: 'write',

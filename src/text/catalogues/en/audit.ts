@@ -41,6 +41,7 @@ export default {
   operation: {
     publish: 'Publish message',
     request: 'Send request',
+    trace: 'Trace subject',
     subjectWatch: 'Watch subject',
     publishMany: 'Publish series',
     rollup: 'Publish and purge',

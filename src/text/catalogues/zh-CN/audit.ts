@@ -39,6 +39,7 @@ export default {
   operation: {
     publish: '发布消息',
     request: '发送请求',
+    trace: '追踪主题',
     subjectWatch: '监听主题',
     publishMany: '批量发布消息',
     rollup: '发布并清除',
