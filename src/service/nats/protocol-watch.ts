@@ -1,6 +1,7 @@
 import { maxLineBytes } from './greeting';
 
-const lineFeed = 0x0a;
+const [lineFeed, space, zero, letterH] = [0x0a, 0x20, 0x30, 0x48];
+const messageWord = Buffer.from('MSG ').readUInt32BE();
 
 /**
  * Finds the control lines in what a server sends, however the bytes are cut into chunks. Payloads are skipped, so that
@@ -10,6 +11,7 @@ export class ProtocolWatch {
   #partial = Buffer.alloc(0);
   #toSkip = 0;
 
+  /** @param onLine gets each control line, and only the word `MSG` for one that announces a message */
   constructor(private readonly onLine: (line: string) => void) {}
 
   /** Returns false if a line is too long to be from a server. */
@@ -25,19 +27,34 @@ export class ProtocolWatch {
         this.#partial = Buffer.concat([this.#partial, bytes.subarray(at)]);
         return true;
       }
-      const line = this.#completeLine(bytes, at, end).trimEnd();
+      if (this.#partial.length === 0) this.#takeLine(bytes, at, end);
+      else {
+        const line = Buffer.concat([this.#partial, bytes.subarray(at, end)]);
+        this.#partial = Buffer.alloc(0);
+        this.#takeLine(line, 0, line.length);
+      }
       at = end + 1;
-      const size = /^H?MSG /.test(line) ? Number(line.slice(line.lastIndexOf(' ') + 1)) : -1;
-      if (Number.isInteger(size) && size >= 0) this.#toSkip = size + '\r\n'.length;
-      this.onLine(line);
     }
   }
 
-  /** Copies only a line that began in an earlier chunk. */
-  #completeLine(bytes: Buffer, from: number, end: number): string {
-    if (this.#partial.length === 0) return bytes.toString('utf8', from, end);
-    const line = Buffer.concat([this.#partial, bytes.subarray(from, end)]).toString();
-    this.#partial = Buffer.alloc(0);
-    return line;
+  /** Most lines announce a message. Only its size is read of those, because making text of each takes too long. */
+  #takeLine(bytes: Buffer, from: number, end: number): void {
+    const size = announcedSize(bytes, from, end);
+    if (size !== null) this.#toSkip = size + '\r\n'.length;
+    this.onLine(size === null ? bytes.toString('utf8', from, end).trimEnd() : 'MSG');
   }
+}
+
+/** The last number in a line that starts with `MSG` or `HMSG`. `null`: it is another line. */
+function announcedSize(bytes: Buffer, from: number, end: number): number | null {
+  const start = bytes[from] === letterH ? from + 1 : from;
+  if (end - start < 4 || bytes.readUInt32BE(start) !== messageWord) return null;
+  let size = 0;
+  for (let at = end - 1, unit = 1; bytes[at] !== space; at -= 1) {
+    const digit = (bytes[at] ?? 0) - zero;
+    if (digit < 0 || digit > 9) continue;
+    size += digit * unit;
+    unit *= 10;
+  }
+  return size;
 }
