@@ -149,7 +149,7 @@ export async function commandSession(
 
 export function replyOf(json: unknown): Result<Reply, TransportError> {
   const payload = new TextEncoder().encode(JSON.stringify(json));
-  return ok({ subject: '_INBOX.x', payload, headers: new Map(), receivedAt: 0 as never });
+  return ok({ subject: '_INBOX.x', payload, receivedAt: 0 as never });
 }
 
 export function failing(error: TransportError): Result<Reply, TransportError> {

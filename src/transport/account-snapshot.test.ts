@@ -52,7 +52,7 @@ function world(answer: Result<Reply, TransportError> = ok(reply())) {
 }
 
 function reply(): Reply {
-  return { subject: '_INBOX.two', payload: new Uint8Array([1]), headers: new Map(), receivedAt: localMs(0) };
+  return { subject: '_INBOX.two', payload: new Uint8Array([1]), receivedAt: localMs(0) };
 }
 
 const status = (code: number, text: string) => ({ headers: newHeaders(code, text) as Msg['headers'] & object });

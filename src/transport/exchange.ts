@@ -8,7 +8,7 @@ import { afterReading } from './silence';
 import type { StateHolder } from './state';
 import type { Subject } from './subject';
 import type { Gathered, GatherOptions, Reply, TransportError, UnpackError } from './transport';
-import { unpack } from './unpack';
+import { contentEncodingOf, unpack } from './unpack';
 
 /** How long an inbox stays open for late replies (ms). */
 const lateWindow: DurationMs = 10_000;
@@ -50,6 +50,7 @@ class Exchange {
   #complete = false;
   #over = false;
   #cancelQuiet: () => void = () => undefined;
+  #quietSince = -Infinity;
   /** Replies are decompressed one at a time, which keeps them in order and needs only one buffer. */
   #unpacking: Promise<void> = Promise.resolve();
 
@@ -106,28 +107,43 @@ class Exchange {
     this.#deadline.allow(deadlineMs + (extraMs?.() ?? 0));
   }
 
-  #take({ noResponders, ...message }: LinkMessage): void {
-    const { clock, received } = this.context;
-    received(message.payload.byteLength);
+  #take({ subject, payload, headerBlock, noResponders }: LinkMessage): void {
+    const { clock, received, maxReplyBytes } = this.context;
+    received(payload.byteLength);
     if (noResponders) {
       this.#fail({ code: 'noResponders' });
       return;
     }
-    const packed = { ...message, receivedAt: clock.now() };
-    const { quietMs } = this.options;
-    if (quietMs !== undefined && !this.#over) {
-      this.#cancelQuiet();
-      this.#cancelQuiet = afterReading(clock, quietMs, () => this.#finish());
-    }
+    const reply = { subject, payload, headerBlock, receivedAt: clock.now() };
+    this.#awaitQuiet(reply.receivedAt);
     const isOverdue = this.#over;
-    this.#unpacking = this.#unpacking.then(() => this.#unpack(packed, isOverdue)).catch(this.reject);
+    if (this.options.gzip === true || payload.byteLength > maxReplyBytes) {
+      this.#unpacking = this.#unpacking.then(() => this.#unpack(reply, isOverdue)).catch(this.reject);
+      return;
+    }
+    // A batch has thousands of replies, and a promise for each would cost more than reading it.
+    try {
+      if (isOverdue) this.options.late?.take(reply);
+      else this.#accept(reply);
+    } catch (bug) {
+      this.reject(bug);
+    }
+  }
+
+  /** Replies that arrive within a millisecond share a timer. */
+  #awaitQuiet(now: LocalMs): void {
+    const { quietMs } = this.options;
+    if (quietMs === undefined || this.#over || Math.abs(now - this.#quietSince) < 1) return;
+    this.#cancelQuiet();
+    this.#cancelQuiet = afterReading(this.context.clock, quietMs, () => this.#finish());
+    this.#quietSince = now;
   }
 
   async #unpack(message: Reply, isOverdue: boolean): Promise<void> {
-    const { late } = this.options;
+    const { late, gzip = false } = this.options;
     const isLate = isOverdue || this.#complete;
     if (isLate && late === undefined) return;
-    const encoding = this.options.gzip === true ? message.headers.get('content-encoding') : undefined;
+    const encoding = gzip ? contentEncodingOf(message.headerBlock) : undefined;
     const unpacked = await unpack(message.payload, encoding, this.context.maxReplyBytes);
     if (!unpacked.ok) {
       if (isLate) return;

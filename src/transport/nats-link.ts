@@ -1,9 +1,10 @@
-import type { Msg, MsgHdrs, NatsConnection } from 'nats.ws';
+import type { MsgHdrs, NatsConnection } from 'nats.ws';
 import { isRecord } from '../lib/is-record';
 import type { LinkEnding } from './connection-problem';
 import type { DialledSocket } from './dialled-socket';
-import type { LinkHandler, LinkMessage, Outgoing, ServerLink } from './link';
+import type { LinkHandler, Outgoing, ServerLink } from './link';
 import { Listeners } from './listeners';
+import { messageReader } from './message-reader';
 import { SharedInbox } from './shared-inbox';
 import type { Subject } from './subject';
 import type { LinkProblem, Unsubscribe } from './transport';
@@ -70,6 +71,7 @@ export class NatsLink implements ServerLink {
 
   subscribe(subject: Subject, handler: LinkHandler): Unsubscribe {
     if (this.native.isClosed()) return () => undefined;
+    const read = messageReader();
     const subscription = this.native.subscribe(subject, {
       callback: (error, message) => (error ? handler.denied() : handler.message(read(message))),
     });
@@ -134,40 +136,4 @@ export function describe(error: unknown): NonNullable<LinkEnding['error']> {
   const code = 'code' in error && typeof error.code === 'string' ? error.code : '';
   // The library turns an event without a message into the text "undefined".
   return { code, text: error.message === 'undefined' ? '' : error.message };
-}
-
-function read(message: Msg): LinkMessage {
-  const { subject, data: payload } = message;
-  const found = headersOf(message);
-  if (found === undefined) return { subject, payload, headers: new Map(), noResponders: false };
-  const headers = new Map<string, string>();
-  const added = new Map<string, string>();
-  const earlier: (readonly [string, string])[] = [];
-  for (const key of found.keys()) {
-    for (const value of found.values(key).slice(0, -1)) earlier.push([key, value]);
-    headers.set(key.toLowerCase(), found.get(key));
-    added.set(key, found.last(key));
-  }
-  const noResponders = found.code === 503 && payload.byteLength === 0;
-  return {
-    subject,
-    payload,
-    headers,
-    noResponders,
-    added,
-    ...(earlier.length === 0 ? {} : { earlier }),
-    ...(found.code === 0 ? {} : { status: found.code }),
-  };
-}
-
-/**
- * A stored message may have headers that the library would not send itself. It throws on those, which would end its
- * reader.
- */
-function headersOf(message: Msg): MsgHdrs | undefined {
-  try {
-    return message.headers;
-  } catch {
-    return undefined;
-  }
 }

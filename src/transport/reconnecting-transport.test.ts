@@ -6,6 +6,7 @@ import { Reconnector } from './reconnector';
 import { subject } from './subject';
 import type { Reply } from './transport';
 
+const gzip = { headerBlock: new TextEncoder().encode('NATS/1.0\r\nContent-Encoding: gzip\r\n\r\n') };
 const question = subject('question');
 let clock: FakeLinkClock;
 let dial: FakeDial;
@@ -84,7 +85,7 @@ describe('a gather', () => {
         return text(reply) === 'last';
       },
     });
-    link.reply(gzipSync('first'), { headers: new Map([['content-encoding', 'gzip']]) });
+    link.reply(gzipSync('first'), gzip);
     link.reply('last');
     expect(await gathering).toMatchObject({ ok: true, value: { complete: true } });
     expect(seen).toEqual(['first', 'last']);
@@ -231,7 +232,6 @@ describe('a gather', () => {
   });
 
   it('counts a reply that cannot be decompressed as received', async () => {
-    const gzip = { headers: new Map([['content-encoding', 'gzip']]) };
     const gathering = session.gather(question, '', { deadlineMs: 1000, expect: 3, gzip: true });
     link.reply('not gzip', gzip);
     link.reply(gzipSync('x'.repeat(101)), gzip);
@@ -244,17 +244,12 @@ describe('a gather', () => {
     expect(gathered.ok && gathered.value.replies.map(text)).toEqual(['good']);
   });
 
-  it('decompresses only if it requested compression, and returns the headers that the server added', async () => {
+  it('decompresses only if it requested compression, and returns the headers as they came', async () => {
     const asking = session.request(question, '', { deadlineMs: 1000 });
-    const stored = {
-      headers: new Map([['content-encoding', 'gzip']]),
-      added: new Map([['Nats-Sequence', '7']]),
-      status: 204,
-    };
-    link.reply('not gzip', stored);
+    link.reply('not gzip', gzip);
     const reply = await asking;
     expect(reply.ok && text(reply.value)).toBe('not gzip');
-    expect(reply).toMatchObject({ value: { added: stored.added, status: 204 } });
+    expect(reply).toMatchObject({ value: gzip });
   });
 
   it('rejects with an error thrown by the predicate', async () => {

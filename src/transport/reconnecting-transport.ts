@@ -176,10 +176,10 @@ export class ReconnectingTransport implements Transport {
   #attach(subscription: Subscription, link: ServerLink): void {
     const { handler, subject } = subscription;
     subscription.detach = this.#subscriptionsOf(link).add(subject, {
-      message: ({ subject: sentTo, payload, headers }) => {
+      message: ({ subject: sentTo, payload }) => {
         if (!this.#subscriptions.has(subscription)) return;
         this.#bytesIn += payload.byteLength;
-        shielded(() => handler.message({ subject: sentTo, payload, headers, receivedAt: this.#options.clock.now() }));
+        shielded(() => handler.message({ subject: sentTo, payload, receivedAt: this.#options.clock.now() }));
       },
       denied: () => shielded(() => handler.refused?.()),
     });

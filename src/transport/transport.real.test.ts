@@ -12,6 +12,7 @@ import type { Credentials } from '../domain/session/access/credentials';
 import { connectTransport } from './connect';
 import { subject } from './subject';
 import type { ConnectOptions, LinkProblem, Transport } from './transport';
+import { contentEncodingOf } from './unpack';
 
 // Node 20 has no built-in WebSocket.
 vi.stubGlobal('WebSocket', NodeWebSocket);
@@ -110,7 +111,7 @@ describe('a cluster of three real servers', () => {
     const before = transport.traffic().bytesIn;
     const gathered = await transport.gather(ping('VARZ'), '', { deadlineMs: 10_000, expect: 3, gzip: true });
     const replies = gathered.ok ? gathered.value.replies : [];
-    expect(replies.map((reply) => reply.headers.get('content-encoding'))).toEqual(['gzip', 'gzip', 'gzip']);
+    expect(replies.map((reply) => contentEncodingOf(reply.headerBlock))).toEqual(['gzip', 'gzip', 'gzip']);
     const text = replies.map((reply) => new TextDecoder().decode(reply.payload));
     expect(text.every((one) => one.startsWith('{"server":'))).toBe(true);
     const unpacked = replies.reduce((sum, reply) => sum + reply.payload.byteLength, 0);

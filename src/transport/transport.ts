@@ -119,17 +119,8 @@ export interface Reply {
   readonly subject: string;
   /** Decompressed. */
   readonly payload: Uint8Array;
-  /** Lower-case names, with the first value of each. */
-  readonly headers: ReadonlyMap<string, string>;
-  /** Status code from the first header line, such as 204 or 404. Omitted if there is none. */
-  readonly status?: number;
-  /**
-   * Exact names, with the last value of each. That is the server's own value when it appends headers to those of a
-   * stored message. Omitted if there are no headers or the client library cannot parse them.
-   */
-  readonly added?: ReadonlyMap<string, string>;
-  /** The other values of repeated names. Omitted if no name is repeated. */
-  readonly earlier?: readonly (readonly [name: string, value: string])[];
+  /** The headers as they were received, from `NATS/1.0` to the empty line. Omitted if there are none. */
+  readonly headerBlock?: Uint8Array | undefined;
   /** Arrival time, before decompression. */
   readonly receivedAt: LocalMs;
 }

@@ -1,6 +1,10 @@
 import { err, ok, type Result } from '../lib/result';
 import type { UnpackError } from './transport';
 
+export function contentEncodingOf(headerBlock: Uint8Array | undefined): string | undefined {
+  return /\r\ncontent-encoding: *(\S+)/i.exec(new TextDecoder().decode(headerBlock))?.[1];
+}
+
 /** Decompresses a payload. The size is capped, because a small message can expand to any size. */
 export async function unpack(
   payload: Uint8Array,

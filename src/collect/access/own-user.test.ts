@@ -16,7 +16,7 @@ const wordOf = (id: string, deny: readonly string[]): Reply => {
   };
   const data = { user: 'app', account: 'APP', permissions: { publish: { deny } } };
   const payload = new TextEncoder().encode(JSON.stringify({ server, data }));
-  return { subject: 'x', payload, headers: new Map(), receivedAt: 0 as never };
+  return { subject: 'x', payload, receivedAt: 0 as never };
 };
 
 /** Takes the replies to each request. The last ones are repeated. */

@@ -22,7 +22,7 @@ export function protocolPings(transport: Transport, clock: Clock): Pick<Transpor
       const receivedAt = clock.now();
       const server = { name, id, ver, cluster, domain, jetstream: domain !== undefined, time: new Date(receivedAt) };
       const payload = new TextEncoder().encode(JSON.stringify({ server }));
-      const reply = { subject: on, payload, headers: new Map<string, string>(), receivedAt };
+      const reply = { subject: on, payload, receivedAt };
       const complete = typeof expect === 'function' && expect(reply);
       return ok({ replies: [reply], damaged: [], complete, interrupted: false, startedAt, endedAt: receivedAt });
     },

@@ -11,7 +11,7 @@ import { groupedOnce } from '../../lib/grouped-once';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import { leaseFor, memoryFor, readBatch, type ContentAsker } from '../account/content-access';
 import type { PipelineDeps } from '../deps';
-import { searchMessage } from '../messages/message-search';
+import { containsText } from '../messages/message-search';
 import { batchBytes } from '../messages/scan-forward';
 import { readEach, readTracked, sizeOf, targetSubject } from './read-messages';
 
@@ -74,7 +74,7 @@ export class ContentIndex {
       const hasText =
         probe.text === '' ||
         find(`${found.subject}\n${message.why ?? ''}`) !== null ||
-        (await searchMessage(find, found)).match !== null;
+        (await containsText(find, found));
       const subject = targetSubject(found, probe.target);
       if (!this.#entries.has(message)) budget.refusal ??= this.hold(message.stream, subject);
       if (budget.refusal === null) this.#entries.set(message, { subject, size: sizeOf(found), hasText, probe });

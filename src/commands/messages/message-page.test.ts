@@ -57,35 +57,34 @@ function serve({ held, last, direct }: World) {
     );
   };
 
-  const reply = (headers: Record<string, string>, status: number | undefined, size: number): Reply => ({
-    subject: '_INBOX.x',
-    payload: new Uint8Array(size),
-    headers: new Map(),
-    added: new Map(Object.entries(headers)),
-    receivedAt: localMs(0),
-    ...(status === undefined ? {} : { status }),
-  });
-  const gather = (_account: unknown, { body }: { body: string }) => {
+  const reply = (status: string, headers: Record<string, string | number>, size = 0): Reply => {
+    const lines = Object.entries(headers).map(([name, value]) => `Nats-${name}: ${String(value)}\r\n`);
+    const headerBlock = new TextEncoder().encode(`NATS/1.0${status}\r\n${lines.join('')}\r\n`);
+    return { subject: '_INBOX.x', payload: new Uint8Array(size), headerBlock, receivedAt: localMs(0) };
+  };
+  const gather = (_account: unknown, { body }: { body: string }, options: { expect: (reply: Reply) => boolean }) => {
     asked.batch += 1;
     const query = JSON.parse(body) as Required<Query>;
     const all = from(query);
     const replies: Reply[] = [];
     let sent = 0;
     for (const [index, one] of all.slice(0, query.batch).entries()) {
-      const headers = {
-        'Nats-Sequence': String(one.seq),
-        'Nats-Subject': one.subject,
-        'Nats-Time-Stamp': time(one.seq),
-      };
-      replies.push(reply({ ...headers, 'Nats-Num-Pending': String(all.length - index - 1) }, undefined, one.size));
+      const headers = { Stream: 'S', Subject: one.subject, Sequence: one.seq, 'Time-Stamp': time(one.seq) };
+      replies.push(reply('', { ...headers, 'Num-Pending': all.length - index - 1, 'Last-Sequence': 0 }, one.size));
       sent += one.size;
       if (sent >= query.max_bytes) break;
     }
     const pending = String(all.length - replies.length);
-    const end = all.length === 0 ? reply({}, 404, 0) : reply({ 'Nats-Num-Pending': pending }, 204, 0);
+    const end = all.length === 0 ? reply(' 404', {}) : reply(' 204 EOB', { 'Num-Pending': pending });
     const whole = direct === 'batch' ? [...replies, end] : replies.slice(0, 1);
     if (direct === 'nobody') return Promise.resolve(err({ code: 'noResponders' }));
-    const gathered = { damaged: [], complete: direct === 'batch', interrupted: false, startedAt: 0, endedAt: 0 };
+    const gathered = {
+      damaged: [],
+      complete: whole.some(options.expect),
+      interrupted: false,
+      startedAt: 0,
+      endedAt: 0,
+    };
     return Promise.resolve(ok({ replies: whole, ...gathered }));
   };
   const deps = {

@@ -11,16 +11,10 @@ import { add, approximate, compare, max, subtract } from '../../domain/base/coun
 import { streamPlace } from '../../domain/base/ids';
 import { isSubject } from '../../domain/base/subjects';
 import { err, ok } from '../../lib/result';
+import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { PipelineDeps } from '../deps';
 import type { Queried } from '../account/api-request';
-import {
-  batchBytes,
-  scanLeader,
-  scanReplicas,
-  type ScannedMessage,
-  type ScanRequest,
-  type ScanResult,
-} from './scan-forward';
+import { batchBytes, scanLeader, scanReplicas, type ScanRequest, type ScanResult } from './scan-forward';
 import { streamFacts } from './stream-facts';
 
 /** Maximum body bytes per page. */
@@ -29,7 +23,7 @@ const pageBytes = 2 * batchBytes;
 const maxReads = 40;
 const maxPageMessages = 500;
 
-type PageScan = Pick<MessagePage, 'next' | 'ended'> & { readonly found: readonly ScannedMessage[] };
+type PageScan = Pick<MessagePage, 'next' | 'ended'> & { readonly found: readonly StoredMessage[] };
 type ScanForward = (scan: ScanRequest) => Queried<ScanResult>;
 
 /** Reads a page of messages from a position, in either direction. */
@@ -55,7 +49,7 @@ export async function messagePage(deps: PipelineDeps, request: PageRequest, sign
   return ok({ messages: found.map(listItemOf), next, ended, from, state });
 }
 
-export function listItemOf({ seq, subject, time, body, headers }: ScannedMessage): MessageListItem {
+export function listItemOf({ seq, subject, time, body, headers }: StoredMessage): MessageListItem {
   return { seq, subject, time, size: body.length, preview: previewOf(body), ...startOf(body, fieldsOf(headers)) };
 }
 
@@ -85,7 +79,7 @@ async function newestFirst(
   state: StreamFacts,
 ): Queried<PageScan> {
   const first = max(state.firstSeq, 1);
-  const found: ScannedMessage[] = [];
+  const found: StoredMessage[] = [];
   let top = from !== null && compare(from, state.lastSeq) < 0 ? from : state.lastSeq;
   let width = firstWidth(state, filter, limit);
   let bytes = 0;

@@ -5,7 +5,8 @@ import type { LocalMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import { isToken } from '../../transport/subject';
 import type { Reply } from '../../transport/transport';
-import { readDirectReply, type StoredMessage } from '../../wire/ops/stored-message';
+import { readDirectReply, type DirectReply } from '../../wire/ops/direct-reply';
+import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { AccountConnections } from '../account-connections';
 import type { PipelineDeps } from '../deps';
 import { failureOf, type Queried } from '../account/api-request';
@@ -23,12 +24,12 @@ export interface ScanRequest {
   readonly maxBytes: number;
 }
 
-export type ScannedMessage = Omit<StoredMessage, 'headerBlock'>;
-
-export interface ScanResult<Message extends ScannedMessage = ScannedMessage> {
-  readonly messages: readonly Message[];
+export interface ScanResult {
+  readonly messages: readonly StoredMessage[];
   /** More messages match, up to the last sequence of interest. */
   readonly more: boolean;
+  /** How often the scan waited for a response. Default: once. */
+  readonly roundTrips?: number;
 }
 
 /** Maximum body bytes per batch. */
@@ -74,10 +75,15 @@ export async function scanReplicas(
     max_bytes: maxBytes,
     next_by_subj: filter === '' ? '>' : filter,
   });
-  const read = ({ added, status, payload, earlier }: Reply) => readDirectReply(added, status, payload, earlier);
-  const isLast = (reply: Reply) => {
-    const { kind, ...rest } = read(reply);
-    return kind !== 'message' || ('pending' in rest && rest.pending === null);
+  const name = new TextEncoder().encode(place.name);
+  const messages: StoredMessage[] = [];
+  const seen: { last: DirectReply | null; isUnusable: boolean } = { last: null, isUnusable: false };
+  const isLast = ({ headerBlock, payload }: Reply) => {
+    const reply = (seen.last = readDirectReply(headerBlock, payload));
+    // A mirror with `mirror_direct` responds too, and may hold only some of the messages.
+    if (reply.kind === 'message' && reply.isFrom(name)) messages.push(reply);
+    else seen.isUnusable ||= reply.kind === 'message' || reply.kind === 'unreadable';
+    return reply.kind !== 'message';
   };
   const options = { deadlineMs: batchDeadline, quietMs, expect: isLast };
   const gathered = await deps.senders.gather(place.account, { subject, body }, options);
@@ -85,27 +91,17 @@ export async function scanReplicas(
     const failure = failureOf(gathered.error);
     return failure.kind === 'notLive' || failure.kind === 'aborted' ? err(failure) : backOff();
   }
-  const { replies, damaged, complete } = gathered.value;
-  const parts = replies.map(read);
-  const last = parts.at(-1);
-  if (!complete || last === undefined) return backOff();
-  // Only the leader can return a message byte for byte if the client library cannot parse its headers.
-  if (damaged.length > 0 || parts.some(({ kind }) => kind === 'unreadable')) return null;
-  if (last.kind === 'message') return backOff();
-  // A mirror with `mirror_direct` responds too, and may hold only some of the messages.
-  if (replies.some(({ added }) => (added?.get('Nats-Stream') ?? place.name) !== place.name)) return null;
-  const messages = parts.flatMap((part) => (part.kind === 'message' ? [part.message] : []));
-  return ok(upTo(scan, messages, last.kind === 'end' && last.pending !== null && last.pending > 0));
+  const { last, isUnusable } = seen;
+  if (!gathered.value.complete || last === null || last.kind === 'unbatched') return backOff();
+  if (isUnusable || gathered.value.damaged.length > 0) return null;
+  return ok(upTo(scan, messages, last.kind === 'end' && last.hasMore));
 }
 
 /** Drops messages beyond the last sequence of interest. */
-function upTo(scan: ScanRequest, messages: readonly ScannedMessage[], hasPending: boolean): ScanResult {
-  const kept = messages.filter(({ seq }) => compare(seq, scan.upTo) <= 0);
-  const last = kept.at(-1);
-  return {
-    messages: kept,
-    more: kept.length === messages.length && hasPending && last !== undefined && compare(last.seq, scan.upTo) < 0,
-  };
+function upTo(scan: ScanRequest, messages: readonly StoredMessage[], hasMore: boolean): ScanResult {
+  const last = messages.at(-1);
+  if (last !== undefined && compare(last.seq, scan.upTo) < 0) return { messages, more: hasMore };
+  return { messages: messages.filter(({ seq }) => compare(seq, scan.upTo) <= 0), more: false };
 }
 
 /**
@@ -117,13 +113,14 @@ export async function scanLeader(
   place: StreamAddress,
   scan: ScanRequest,
   signal: AbortSignal,
-): Queried<ScanResult<StoredMessage>> {
+): Queried<ScanResult> {
   const { from, filter, maxMessages, maxBytes } = scan;
   const found: StoredMessage[] = [];
   let bytes = 0;
   let next: Count = from;
   let hops = true;
   let largest = 1;
+  let roundTrips = 0;
   while (found.length < maxMessages && bytes < maxBytes && compare(next, scan.upTo) <= 0) {
     if (signal.aborted) return err({ kind: 'aborted' });
     const queries: readonly MessageQuery[] = hops
@@ -132,6 +129,7 @@ export async function scanLeader(
           (seq) => ({ seq }),
         );
     const answers = await Promise.all(queries.map((query) => getMessage(deps, place, query)));
+    roundTrips += 1;
     const failed = answers.find((answer) => !answer.ok);
     if (failed !== undefined) return failed;
     const messages = answers.flatMap((answer) => (answer.ok && answer.value !== null ? [answer.value] : []));
@@ -143,7 +141,7 @@ export async function scanLeader(
     next = add(hops && first !== undefined ? first.seq : next, hops ? 1 : queries.length);
     hops = filter !== '' || messages.length === 0;
   }
-  return ok({ messages: found, more: compare(next, scan.upTo) <= 0 });
+  return ok({ messages: found, more: compare(next, scan.upTo) <= 0, roundTrips });
 }
 
 function sequences(from: Count, maxMessages: number, upTo: Count): readonly Count[] {

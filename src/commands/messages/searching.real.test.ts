@@ -4,7 +4,7 @@ import { beforeAll, expect, it } from 'vitest';
 import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import type { SearchStep } from '../../domain/messages/reading/message-search';
+import type { LinesStepArgs, SearchStep } from '../../domain/messages/reading/message-search';
 import type { Count } from '../../domain/base/count';
 import {
   ask,
@@ -16,6 +16,7 @@ import {
 } from '../../testing/engine/reading';
 import { createCommands } from '../create-commands';
 
+const textual = (text: string, matchCase = true) => ({ kind: 'text', text, matchCase }) as const;
 const present = presentUpTo(130);
 
 describeLines('2.10')('searching a stream on nats-server %s', (line) => {
@@ -24,15 +25,26 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
   );
   beforeAll(() => Promise.all(streams.map((name) => fillNumbered(name, 130))));
 
+  async function linesOf(page: Parameters<typeof ask>[0], args: LinesStepArgs) {
+    const pieces: Uint8Array[] = [];
+    for (let { from } = args; from <= args.to;) {
+      const step = await ask(page, 'messageLines', { ...args, from });
+      expect(step.messages).toBeLessThanOrEqual(args.maxMessages);
+      pieces.push(...step.lines);
+      from = step.next;
+    }
+    return Buffer.concat(pieces).toString().trimEnd().split('\n');
+  }
+
   for (const over of ['prefix', 'connection'] as const)
     it(`a range is searched and saved over the ${over}`, async () => {
       const page = await pageOf(over);
       for (const name of streams) {
-        const range = { stream: keyOf(name), from: 1, to: 120, filter: '' };
+        const range = { stream: keyOf(name), from: 1, to: 120, filter: '', maxMessages: 50 };
         const search = async (text: string, filter = '') => {
           const steps: SearchStep[] = [];
           for (let from: Count = 1; from <= range.to; from = steps.at(-1)?.next ?? from)
-            steps.push(await ask(page, 'messageSearch', { ...range, from, filter, text, matchCase: true, wanted: 2 }));
+            steps.push(await ask(page, 'messageSearch', { ...range, from, filter, sought: textual(text), wanted: 2 }));
           const matches = steps.flatMap((step) => step.matches.map(({ seq }) => seq));
           return { matches, read: steps.reduce((sum, step) => sum + step.messages, 0) };
         };
@@ -45,13 +57,16 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
         expect((await search('Nats-Sequence: 9')).matches).toEqual([20]);
         expect((await search('Nats-Subject')).matches).toEqual([]);
         const saved = await ask(page, 'messageLines', { ...range, only: [5, 20] });
-        expect(JSON.parse(new TextDecoder().decode(saved.lines))).toMatchObject({
+        expect(JSON.parse(Buffer.concat(saved.lines).toString())).toMatchObject({
           ...{ seq: '20', subject: `${name}.ten.20`, body: '20' },
           headers: expect.arrayContaining([
             ['Nats-Sequence', '9'],
             ['nats-sequence', '8'],
           ]) as unknown,
         });
+        // A replica gives the same lines as the leader, which is asked for single sequences.
+        const [all, singly] = await Promise.all([null, present].map((only) => linesOf(page, { ...range, only })));
+        expect([all?.length, all]).toEqual([116, singly]);
       }
     });
 
@@ -62,15 +77,38 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
       await publish('queue', body);
     await api('STREAM.PURGE.QUEUE', { seq: 2 });
     const page = await pageOf('prefix');
-    const args = { stream: keyOf('QUEUE'), from: 1, to: 5, filter: '', text: 'needle', matchCase: false, wanted: 9 };
+    const args = {
+      stream: keyOf('QUEUE'),
+      from: 1,
+      to: 5,
+      filter: '',
+      maxMessages: 9,
+      sought: textual('needle', false),
+      wanted: 9,
+    };
     const steps: SearchStep[] = [];
     for (let from: Count = 1; from <= 5; from = steps.at(-1)?.next ?? from)
       steps.push(await ask(page, 'messageSearch', { ...args, from }));
-    const sum = (field: 'expired' | 'binary' | 'unopened') => steps.reduce((total, step) => total + step[field], 0);
+    const sum = (field: 'expired' | 'misfits' | 'unopened') => steps.reduce((total, step) => total + step[field], 0);
     expect(steps.flatMap(({ matches }) => matches)).toMatchObject([{ seq: 2, match: { found: 'Needle' } }]);
-    expect([sum('expired'), sum('binary'), sum('unopened')]).toEqual([1, 1, 1]);
+    expect([sum('expired'), sum('misfits'), sum('unopened')]).toEqual([1, 1, 1]);
     expect(await ask(page, 'messageSearch', { ...args, to: 6 })).toMatchObject({ isReplaced: true, next: 1 });
     expect(await askAccount('$JS.API.STREAM.INFO.QUEUE')).toMatchObject({ state: { messages: 4, consumer_count: 0 } });
+  });
+
+  it('a field is found across several batches, also in a compressed body', async () => {
+    await api('STREAM.CREATE.FIELDS', { name: 'FIELDS', subjects: ['fields'], allow_direct: true });
+    await publish('fields', gzipSync('{"id":7}'));
+    for (let id = 2; id <= 5100; id += 1) app().publish('fields', JSON.stringify({ id: id % 5000, other: 7 }));
+    await publish('fields', 'id: 7');
+    const page = await pageOf('connection');
+    const sought = { kind: 'json', path: 'id', value: '7' } as const;
+    const args = { stream: keyOf('FIELDS'), to: 5101, filter: '', maxMessages: 9000, sought, wanted: 9 };
+    const steps: SearchStep[] = [];
+    for (let from: Count = 1; from <= args.to; from = steps.at(-1)?.next ?? from)
+      steps.push(await ask(page, 'messageSearch', { ...args, from }));
+    expect(steps.flatMap(({ matches }) => matches.map(({ seq }) => seq))).toEqual([1, 7, 5007]);
+    expect(steps.reduce((sum, { misfits }) => sum + misfits, 0)).toBe(1);
   });
 
   it.runIf(isAtLeast(line, 2, 11))('a mirror that responds in place of its upstream hides no message', async () => {
@@ -85,7 +123,15 @@ describeLines('2.10')('searching a stream on nats-server %s', (line) => {
     const page = await pageOf('prefix');
     const listed = async (filter: string) =>
       (await ask(page, 'messagePage', { ...everything('DIRECT'), filter, limit: 3 })).messages.map(({ seq }) => seq);
-    const search = { stream: keyOf('DIRECT'), from: 1, to: 10, filter: '', text: '1', matchCase: true, wanted: 1 };
+    const search = {
+      stream: keyOf('DIRECT'),
+      from: 1,
+      to: 10,
+      filter: '',
+      maxMessages: 9,
+      sought: textual('1'),
+      wanted: 1,
+    };
     // The servers choose between the stream and its mirror at random.
     for (let round = 0; round < 10; round += 1) {
       expect([await listed(''), await listed('DIRECT.other.3')]).toEqual([[1, 2, 3], [3]]);

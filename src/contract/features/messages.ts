@@ -1,11 +1,14 @@
 import * as v from 'valibot';
+import type { WireValue } from '../../domain/messages/bodies/find-protobuf-field';
 import {
   maxMatches,
   maxSearchTextLength,
+  maxStepMessages,
   type LinesStep,
   type LinesStepArgs,
   type SearchStep,
   type SearchStepArgs,
+  type Sought,
 } from '../../domain/messages/reading/message-search';
 import type {
   DeletedMap,
@@ -24,7 +27,22 @@ import { operation, typed } from '../declare';
 const reading = ofAccount('operator', 'messages');
 /** Far more than any screen asks for at once. */
 const rows = upTo(100_000);
-const range = { stream, from: count, to: count, filter: text };
+const step = {
+  stream,
+  from: count,
+  to: count,
+  filter: text,
+  maxMessages: v.pipe(upTo(maxStepMessages), v.minValue(1)),
+};
+const shortText = v.pipe(v.string(), v.maxLength(maxSearchTextLength));
+/** Room for the longest text in UTF-8. */
+const isShort = ({ length }: Uint8Array<ArrayBuffer>) => length <= 4 * maxSearchTextLength;
+const wireValue = shape<WireValue>({
+  number: whole,
+  encodings: list(v.object({ wireType: whole, bytes: v.pipe(v.instance(Uint8Array), v.check(isShort)) }), 8),
+  isDefault: v.boolean(),
+  mayBePacked: v.boolean(),
+});
 
 export const messagesContract = {
   /** `null`: the message does not exist, or no longer does. */
@@ -52,17 +70,20 @@ export const messagesContract = {
   'query:messageSearch': operation({
     access: reading,
     args: shape<SearchStepArgs>({
-      ...range,
-      matchCase: v.boolean(),
+      ...step,
       wanted: upTo(maxMatches),
-      text: v.pipe(v.string(), v.maxLength(maxSearchTextLength)),
+      sought: byKind<Sought>({
+        text: { text: shortText, matchCase: v.boolean() },
+        json: { path: shortText, value: shortText },
+        protobuf: { parents: list(v.object({ number: whole, key: v.nullable(wireValue) }), 32), value: wireValue },
+      }),
     }),
     value: typed<SearchStep>(),
     audit: 'readsOnly',
   }),
   'query:messageLines': operation({
     access: reading,
-    args: shape<LinesStepArgs>({ ...range, only: v.nullable(list(count, maxMatches)) }),
+    args: shape<LinesStepArgs>({ ...step, only: v.nullable(list(count, maxMatches)) }),
     value: typed<LinesStep>(),
     audit: {
       entry: ({ stream, filter }) => ({ kind: 'messagesSave', stream, ...(filter !== '' && { item: filter }) }),

@@ -41,6 +41,7 @@ export function RunStatus({ testId, range, run, title, notes, warnings, children
     ...(covered > 0 ? [read] : []),
     ...(range.filter === '' ? [] : [t('messages:run.filter', { filter: literal(range.filter) })]),
     ...notes,
+    ...(progress.usedReplicas ? [t('messages:from.copies')] : []),
   ];
   const missing = [
     ...(state === 'paused' || state === 'replaced' ? [t(`messages:run.${state}`)] : []),

@@ -3,6 +3,7 @@ import { createMemoryHistory, createRootRoute, createRouter, RouterProvider } fr
 import { act, cleanup, fireEvent, render, screen, waitFor } from '@testing-library/react';
 import { afterEach, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { createStore, useStore } from 'zustand';
+import { noSchemas } from '../../domain/messages/protobuf/schemas';
 import type { StreamFacts } from '../../domain/messages/reading/messages';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { err, ok } from '../../lib/result';
@@ -31,7 +32,8 @@ async function show() {
     const { length } = stream.times;
     return { firstSeq: 1, lastSeq: length, messages: length, bytes: length, asOf: Date.now() } as StreamFacts;
   };
-  const request = (_op: string, { name, args }: { name: string; args: { time: number } }) => {
+  const request = (op: string, { name, args }: { name: string; args: { time: number } }) => {
+    if (op === 'readSchemas') return Promise.resolve(ok(noSchemas));
     const found = stream.times.findIndex((time) => time >= args.time) + 1 || null;
     return Promise.resolve(
       ok(stream.isUp ? ok(name === 'sequenceAt' ? found : { state: state() }) : err({ kind: 'silent' })),
@@ -43,7 +45,15 @@ async function show() {
   const poll = createStore(() => ({ state: state(), isStale: false }));
   const Form = () => (
     <EngineProvider client={client}>
-      <SearchForm stream={stream.key} filter="" {...useStore(poll)} onSearch={vi.fn()} onSave={onSave} />
+      <SearchForm
+        stream={stream.key}
+        filter=""
+        {...useStore(poll)}
+        isFullSpeed={false}
+        onFullSpeed={vi.fn()}
+        onSearch={vi.fn()}
+        onSave={onSave}
+      />
     </EngineProvider>
   );
   const router = createRouter({ routeTree: createRootRoute({ component: Form }), history: createMemoryHistory() });

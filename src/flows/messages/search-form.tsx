@@ -1,6 +1,6 @@
 import { useReplay } from './use-replay';
 import { useState } from 'react';
-import { maxSearchTextLength, rangeCost, type RangeArgs } from '../../domain/messages/reading/message-search';
+import { rangeCost, type RangeArgs } from '../../domain/messages/reading/message-search';
 import type { SequenceRange, StreamFacts } from '../../domain/messages/reading/messages';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { formatBytes, formatCount } from '../../text/format';
@@ -14,8 +14,10 @@ import { AccountQueryErrorNotice } from '../account/account-query-error';
 import type { RangeSide } from './position';
 import type { SaveRequest } from './save-run';
 import type { SearchRequest } from './search-run';
+import { SearchTermFields } from './search-term-fields';
 import type { PageLoadError } from './use-paged';
 import { useRange } from './use-range';
+import { useSearchTerms } from './use-search-terms';
 
 interface SearchFormProps {
   readonly stream: StreamKey;
@@ -23,16 +25,18 @@ interface SearchFormProps {
   readonly state: StreamFacts;
   /** The last request for the state has failed. */
   readonly isStale: boolean;
+  readonly isFullSpeed: boolean;
+  readonly onFullSpeed: (isFullSpeed: boolean) => void;
   readonly onSearch: (request: SearchRequest) => void;
   readonly onSave: (request: SaveRequest) => void;
 }
 
-/** The text and the range, and how much reading that range takes. */
-export function SearchForm({ stream, filter, state, isStale, onSearch, onSave }: SearchFormProps) {
+/** What to find, the range, and how much reading that range takes. */
+export function SearchForm(props: SearchFormProps) {
+  const { stream, filter, state, isStale, isFullSpeed, onFullSpeed, onSearch, onSave } = props;
   const { t } = useTranslation();
-  // Not in the address, which ends up in histories, logs and shared links.
-  const [text, setText] = useState('');
-  const [matchCase, setMatchCase] = useState(false);
+  const draft = useSearchTerms(streamPlace(stream).account, filter);
+  const { terms } = draft;
   const { ends, isReversed, isValid, preview, current } = useRange(stream, state);
   const replay = useReplay();
   const [starting, setStarting] = useState<'asking' | PageLoadError | null>(null);
@@ -43,9 +47,8 @@ export function SearchForm({ stream, filter, state, isStale, onSearch, onSave }:
     setStarting(range.ok ? null : range.error);
     if (range.ok && range.value !== null) run({ ...range.value, stream, filter });
   };
-  const isTooLong = text.length > maxSearchTextLength;
   const canRead = isValid && !(preview?.ok === true && preview.value === null);
-  const canSearch = canRead && text !== '' && !isTooLong;
+  const canSearch = canRead && terms !== null;
   const problem = starting === 'asking' ? null : (starting ?? (preview?.ok === false ? preview.error : null));
   const errorOf = (side: RangeSide) => {
     if (ends[side].isInvalid) return t('messages:badPosition');
@@ -58,19 +61,11 @@ export function SearchForm({ stream, filter, state, isStale, onSearch, onSave }:
         className="flex flex-col gap-2"
         onSubmit={(event) => {
           event.preventDefault();
-          if (canSearch) void start((latest) => onSearch({ range: latest, text, matchCase }));
+          if (canSearch) void start((latest) => onSearch({ ...terms, range: latest }));
         }}
       >
-        <div className="grid max-w-5xl grid-cols-2 items-start gap-2 @3xl:grid-cols-4">
-          <div className="col-span-2">
-            <TextField
-              mono
-              label={t('messages:find.text')}
-              value={text}
-              error={isTooLong ? t('messages:find.tooLong', { max: maxSearchTextLength }) : undefined}
-              onChange={(event) => setText(event.target.value)}
-            />
-          </div>
+        <div className="grid max-w-6xl grid-cols-2 items-start gap-2 @3xl:grid-cols-5">
+          <SearchTermFields draft={draft} />
           {(['first', 'last'] as const).map((side) => (
             <TextField
               key={side}
@@ -86,7 +81,14 @@ export function SearchForm({ stream, filter, state, isStale, onSearch, onSave }:
           <Button type="submit" look="primary" disabled={!canSearch}>
             {t('messages:find.start')}
           </Button>
-          <CheckField label={t('messages:find.matchCase')} checked={matchCase} onChecked={setMatchCase} />
+          {draft.typed.kind === 'text' && (
+            <CheckField
+              label={t('messages:find.matchCase')}
+              checked={draft.typed.matchCase}
+              onChecked={(matchCase) => draft.change({ matchCase })}
+            />
+          )}
+          <CheckField label={t('messages:find.fullSpeed')} checked={isFullSpeed} onChecked={onFullSpeed} />
           <Button disabled={!canRead} onClick={() => void start((latest) => onSave({ range: latest, search: null }))}>
             {t('messages:save.range')}
           </Button>
@@ -101,6 +103,7 @@ export function SearchForm({ stream, filter, state, isStale, onSearch, onSave }:
               : preview?.ok === true && describeCost(t, state, preview.value)}
           </p>
         </div>
+        {isFullSpeed && <p className="type-small text-warn-ink">{t('messages:find.fullSpeedCost')}</p>}
         {isStale && (
           <p className="type-small text-warn-ink">
             <Message id="messages:find.stale" elements={{ age: <Age at={state.asOf} ago /> }} />

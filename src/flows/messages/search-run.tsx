@@ -1,6 +1,5 @@
 import { useReplay } from './use-replay';
 import { useMemo, type ReactNode } from 'react';
-import type { SearchText } from '../../domain/messages/bodies/find-text';
 import {
   maxMatches,
   sequencesBefore,
@@ -15,14 +14,16 @@ import { useTranslation } from '../../ui/translate';
 import { toMessageRows, type MessageListRow } from './message-rows';
 import { RunStatus } from './run-status';
 import type { SaveRequest } from './save-run';
+import type { SearchTerms } from './use-search-terms';
 import { useRangeRun } from './use-range-run';
 
-export interface SearchRequest extends SearchText {
+export interface SearchRequest extends SearchTerms {
   readonly range: RangeArgs;
 }
 
 interface SearchRunProps {
   readonly request: SearchRequest;
+  readonly isFullSpeed: boolean;
   readonly onSearch: (request: SearchRequest) => void;
   readonly onSave: (request: SaveRequest) => void;
   /** Lists the matches. */
@@ -30,26 +31,31 @@ interface SearchRunProps {
 }
 
 /** Runs one search, and says what it has and has not searched. */
-export function SearchRun({ request, onSearch, onSave, children }: SearchRunProps) {
+export function SearchRun({ request, isFullSpeed, onSearch, onSave, children }: SearchRunProps) {
   const { t } = useTranslation();
   const ask = useRunAccountQuery();
   const replay = useReplay();
-  const { range, text, matchCase } = request;
-  const run = useRangeRun<SearchStep, SearchFindings>(() => ({
-    range,
-    nothing: { matches: [], binary: 0, unopened: 0, usedReplicas: false },
-    step: (from, { matches }, signal) =>
-      ask('messageSearch', { ...range, from, text, matchCase, wanted: maxMatches - matches.length }, signal),
-    merge: (found, step) => ({
-      matches: step.matches.length === 0 ? found.matches : [...found.matches, ...step.matches],
-      binary: found.binary + step.binary,
-      unopened: found.unopened + step.unopened,
-      usedReplicas: found.usedReplicas || step.usedReplicas,
+  const { range, sought, label, isOtherType } = request;
+  const run = useRangeRun<SearchStep, SearchFindings>(
+    () => ({
+      range,
+      nothing: { matches: [], misfits: 0, unopened: 0 },
+      step: (part, { matches }, signal) =>
+        ask('messageSearch', { ...range, ...part, sought, wanted: maxMatches - matches.length }, signal),
+      merge: (found, step) => {
+        const added = step.matches.filter((match) => isOtherType?.(match) !== true);
+        return {
+          matches: added.length === 0 ? found.matches : [...found.matches, ...added],
+          misfits: found.misfits + step.misfits,
+          unopened: found.unopened + step.unopened,
+        };
+      },
+      isFull: ({ matches }) => matches.length >= maxMatches,
     }),
-    isFull: ({ matches }) => matches.length >= maxMatches,
-  }));
+    isFullSpeed,
+  );
   const { state, progress } = run;
-  const { matches, binary, unopened, usedReplicas } = run.found;
+  const { matches, misfits, unopened } = run.found;
   const rows = useMemo(() => toMessageRows(matches, 'oldest', false), [matches]);
   const { next, messages, expired } = progress;
   const gaps = range.filter === '' ? sequencesBefore(next, range.from) - messages - expired : 0;
@@ -61,11 +67,10 @@ export function SearchRun({ request, onSearch, onSave, children }: SearchRunProp
         testId="search-status"
         range={range}
         run={run}
-        title={t(`messages:find.${phase}`, { count: matches.length, text: shorten(literal(text), 40) })}
+        title={t(`messages:find.${phase}`, { count: matches.length, text: shorten(literal(label), 60) })}
         notes={[
           ...(gaps > 0 ? [t('messages:find.gaps', { count: gaps })] : []),
-          ...(binary > 0 ? [t('messages:find.binary', { count: binary })] : []),
-          ...(usedReplicas ? [t('messages:from.copies')] : []),
+          ...(misfits > 0 ? [t(`messages:find.misfits.${sought.kind}`, { count: misfits })] : []),
         ]}
         warnings={[
           ...(state === 'full' ? [t('messages:find.full', { max: maxMatches })] : []),

@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { act, cleanup, renderHook } from '@testing-library/react';
 import { afterEach, expect, it, vi } from 'vitest';
-import type { RangeStep } from '../../domain/messages/reading/message-search';
+import { maxStepMessages, type RangeStep } from '../../domain/messages/reading/message-search';
 import type { Count } from '../../domain/base/count';
 import { err, ok, type Result } from '../../lib/result';
 import type { PageLoadError } from './use-paged';
-import { useRangeRun } from './use-range-run';
+import { useRangeRun, type RangeTask } from './use-range-run';
 
 afterEach(() => {
   cleanup();
@@ -14,23 +14,28 @@ afterEach(() => {
 
 function start() {
   vi.useFakeTimers();
-  const asked: { from: Count; answer: (step: Result<RangeStep, PageLoadError>) => void }[] = [];
-  const { result } = renderHook(() =>
-    useRangeRun<RangeStep, null>(() => ({
-      ...{ range: { from: 1, to: 30 }, nothing: null, merge: () => null, isFull: () => false },
-      step: (from) => new Promise((answer) => void asked.push({ from, answer })),
-    })),
-  );
+  const asked: { from: Count; maxMessages: number; answer: (step: Result<RangeStep, PageLoadError>) => void }[] = [];
+  const task: RangeTask<RangeStep, null> = {
+    range: { from: 1, to: 30 },
+    nothing: null,
+    merge: () => null,
+    isFull: () => false,
+    step: (part) => new Promise((answer) => void asked.push({ ...part, answer })),
+  };
+  const { result, rerender } = renderHook((isFullSpeed) => useRangeRun(() => task, isFullSpeed), {
+    initialProps: false,
+  });
   const answer = (step: Result<RangeStep, PageLoadError>, ms = 250) =>
     act(async () => {
       asked.at(-1)?.answer(step);
       await vi.advanceTimersByTimeAsync(ms);
     });
-  return { result, asked, answer };
+  return { result, asked, answer, setFullSpeed: rerender };
 }
 
-const upTo = (next: number, rest: Partial<RangeStep> = {}) =>
-  ok({ next, messages: 10, bytes: 0, expired: 0, isReplaced: false, ...rest });
+const load = { responseMs: 1, lastSeq: 30, readingMs: 2, roundTrips: 1 };
+const upTo = (next: number) =>
+  ok({ next, messages: 10, bytes: 0, expired: 0, usedReplicas: false, isReplaced: false, load });
 
 it('neither skips nor repeats a message after a stop or a failure', async () => {
   const { result, asked, answer } = start();
@@ -48,11 +53,22 @@ it('neither skips nor repeats a message after a stop or a failure', async () => 
   expect(result.current).toMatchObject({ state: 'done', progress: { messages: 30 }, failure: null });
 });
 
-it('takes at most four steps a second, and pauses after a million messages', async () => {
-  const { result, asked, answer } = start();
+it('rests between steps, until full speed is chosen', async () => {
+  const { asked, answer, setFullSpeed } = start();
   await answer(upTo(11), 249);
   expect(asked).toHaveLength(1);
   await act(() => vi.advanceTimersByTimeAsync(1));
-  await answer(upTo(21, { messages: 999_990 }));
-  expect([asked.length, result.current.state]).toEqual([2, 'paused']);
+  setFullSpeed(true);
+  await answer(upTo(21), 0);
+  expect(asked.map(({ maxMessages }) => maxMessages)).toEqual([1000, 1250, maxStepMessages]);
+});
+
+it('pauses after five minutes, and counts anew when it is continued', async () => {
+  const { result, asked, answer } = start();
+  await act(() => vi.advanceTimersByTimeAsync(5 * 60_000));
+  await answer(upTo(11));
+  expect([asked.length, result.current.state]).toEqual([1, 'paused']);
+  act(() => result.current.resume());
+  await answer(upTo(21));
+  expect(result.current.state).toBe('running');
 });

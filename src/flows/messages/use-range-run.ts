@@ -1,20 +1,30 @@
-import { useEffect, useState } from 'react';
-import { advanced, notStarted, type RangeProgress, type RangeStep } from '../../domain/messages/reading/message-search';
+import { useEffect, useEffectEvent, useState } from 'react';
+import {
+  advanced,
+  maxStepMessages,
+  notStarted,
+  type RangeProgress,
+  type RangeStep,
+  type StepArgs,
+} from '../../domain/messages/reading/message-search';
 import type { SequenceRange } from '../../domain/messages/reading/messages';
-import { compare, type Count } from '../../domain/base/count';
+import { firstPace, paceAfter, type ReadPace } from '../../domain/messages/reading/read-pace';
+import { compare } from '../../domain/base/count';
 import type { Result } from '../../lib/result';
 import type { PageLoadError } from './use-paged';
 
-/** The least time from one step to the next, which bounds the load on the cluster (ms). */
-const stepIntervalMs = 250;
-/** A forgotten run ends: it pauses after reading this much. */
-const maxUnattended = { messages: 1_000_000, bytes: 2 * 1024 ** 3 };
+/** A forgotten run ends: it pauses after this time (ms). */
+const maxUnattendedMs = 5 * 60_000;
 
 /** What to do with a range, step by step. */
 export interface RangeTask<Step extends RangeStep, Found> {
   readonly range: SequenceRange;
   readonly nothing: Found;
-  readonly step: (from: Count, found: Found, signal: AbortSignal) => Promise<Result<Step, PageLoadError>>;
+  readonly step: (
+    part: Pick<StepArgs, 'from' | 'maxMessages'>,
+    found: Found,
+    signal: AbortSignal,
+  ) => Promise<Result<Step, PageLoadError>>;
   readonly merge: (found: Found, step: Step) => Found;
   readonly isFull: (found: Found) => boolean;
 }
@@ -24,8 +34,9 @@ export interface RangeRun<Found> {
   readonly progress: RangeProgress;
   readonly found: Found;
   readonly failure: PageLoadError | null;
-  /** The progress when it was last started or continued. */
-  readonly since: RangeProgress;
+  readonly pace: ReadPace;
+  /** The time since it was last started or continued. */
+  readonly unattendedMs: number;
 }
 
 export interface RangeControl<Found> extends RangeRun<Found> {
@@ -36,22 +47,36 @@ export interface RangeControl<Found> extends RangeRun<Found> {
 /**
  * Runs a task until it ends or the component is unmounted. A step counts in full or not at all, so continuing after a
  * stop or a failure neither skips nor repeats a message. Another task needs another component instance.
+ * The speed may change while it runs.
  */
-export function useRangeRun<Step extends RangeStep, Found>(create: () => RangeTask<Step, Found>): RangeControl<Found> {
+export function useRangeRun<Step extends RangeStep, Found>(
+  create: () => RangeTask<Step, Found>,
+  isFullSpeed: boolean,
+): RangeControl<Found> {
   const [task] = useState(create);
-  const start = notStarted(task.range);
   const [run, setRun] = useState<RangeRun<Found>>({
-    ...{ state: 'running', progress: start, since: start, found: task.nothing, failure: null },
+    state: 'running',
+    progress: notStarted(task.range),
+    found: task.nothing,
+    failure: null,
+    pace: firstPace,
+    unattendedMs: 0,
   });
+  const isPaced = useEffectEvent(() => !isFullSpeed);
   useEffect(() => {
     if (run.state !== 'running') return;
     const abort = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const interval = new Promise((resolve) => (timer = setTimeout(resolve, stepIntervalMs)));
     const step = async () => {
-      const next = afterStep(task, run, await task.step(run.progress.next, run.found, abort.signal));
-      if (next.state === 'running') await interval;
-      if (!abort.signal.aborted) setRun((current) => (current === run ? next : current));
+      const startedAt = performance.now();
+      const part = { from: run.progress.next, maxMessages: isPaced() ? run.pace.maxMessages : maxStepMessages };
+      const next = afterStep(task, run, await task.step(part, run.found, abort.signal));
+      if (abort.signal.aborted) return;
+      const restMs = next.state === 'running' && isPaced() ? startedAt + next.pace.intervalMs - performance.now() : 0;
+      if (restMs > 0) await new Promise((resolve) => (timer = setTimeout(resolve, restMs)));
+      const unattendedMs = run.unattendedMs + performance.now() - startedAt;
+      const state = next.state === 'running' && unattendedMs >= maxUnattendedMs ? 'paused' : next.state;
+      setRun((current) => (current === run ? { ...next, state, unattendedMs } : current));
     };
     void step();
     return () => {
@@ -62,7 +87,7 @@ export function useRangeRun<Step extends RangeStep, Found>(create: () => RangeTa
   return {
     ...run,
     stop: () => setRun((now) => (now.state === 'running' ? { ...now, state: 'stopped' } : now)),
-    resume: () => setRun((now) => ({ ...now, state: 'running', failure: null, since: now.progress })),
+    resume: () => setRun((now) => ({ ...now, state: 'running', failure: null, unattendedMs: 0 })),
   };
 }
 
@@ -74,11 +99,12 @@ function afterStep<Step extends RangeStep, Found>(
   if (!answer.ok) return { ...run, state: 'failed', failure: answer.error };
   if (answer.value.isReplaced) return { ...run, state: 'replaced' };
   const progress = advanced(run.progress, answer.value);
-  const next = { ...run, progress, found: task.merge(run.found, answer.value) };
+  const next = {
+    ...run,
+    progress,
+    pace: paceAfter(run.pace, answer.value),
+    found: task.merge(run.found, answer.value),
+  };
   if (compare(progress.next, task.range.to) > 0) return { ...next, state: 'done' };
-  if (task.isFull(next.found)) return { ...next, state: 'full' };
-  const isLong =
-    progress.messages - run.since.messages >= maxUnattended.messages ||
-    progress.bytes - run.since.bytes >= maxUnattended.bytes;
-  return isLong ? { ...next, state: 'paused' } : next;
+  return task.isFull(next.found) ? { ...next, state: 'full' } : next;
 }

@@ -131,7 +131,7 @@ export class MonitoringTransport implements Transport {
       if (!this.ports.isMember(server.id) || (query.serverId ?? server.id) !== server.id) return null;
       const parts = portReply(query, { ...server, seq }, status, body);
       if (parts === null) return err({ code: 'damaged' });
-      return ok({ subject, payload: Buffer.concat(parts), headers: new Map(), receivedAt });
+      return ok({ subject, payload: Buffer.concat(parts), receivedAt });
     };
   }
 

@@ -142,7 +142,7 @@ export class FakeLink implements ServerLink {
 
   deliver(subject: string, payload: string | Uint8Array, more: Partial<LinkMessage> = {}): void {
     const bytes = typeof payload === 'string' ? new TextEncoder().encode(payload) : payload;
-    const message = { subject, payload: bytes, headers: new Map<string, string>(), noResponders: false, ...more };
+    const message = { subject, payload: bytes, noResponders: false, ...more };
     this.subscriptions.get(subject)?.message(message);
   }
 }

@@ -51,7 +51,7 @@ export function fakeTransport(
 
   function replyOf(subject: string, json: unknown): Reply {
     const payload = new TextEncoder().encode(JSON.stringify(json));
-    return { subject, payload, headers: new Map(), receivedAt: clock.now() };
+    return { subject, payload, receivedAt: clock.now() };
   }
 
   function wait(ms: number): Promise<void> {

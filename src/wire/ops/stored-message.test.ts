@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { fc } from '../../testing/property';
 import { bytes } from '../fixtures/fixtures';
-import { readDirectReply, readHeaderBlock, storedMessageReply } from './stored-message';
+import { readHeaderBlock, storedMessageReply } from './stored-message';
 
 const read = (json: unknown) => storedMessageReply.read(bytes(JSON.stringify(json)));
 const text = (array: Uint8Array) => new TextDecoder().decode(array);
@@ -99,35 +99,5 @@ describe('a header block', () => {
 
   it('of arbitrary bytes never throws', () => {
     fc.assert(fc.property(fc.uint8Array(), (any) => void readHeaderBlock(any)));
-  });
-});
-
-describe('a reply to DIRECT.GET', () => {
-  const added = (entries: Record<string, string>) => new Map(Object.entries(entries));
-  const stamp = { 'Nats-Subject': 'a.b', 'Nats-Time-Stamp': '2026-11-21T15:12:01.5Z' };
-
-  it('is a message with a count of the remaining ones, or the end of the batch', () => {
-    const headers = added({ ...stamp, 'Nats-Sequence': '7', 'Nats-Num-Pending': '3' });
-    expect(readDirectReply(headers, undefined, bytes('x'))).toMatchObject({
-      kind: 'message',
-      message: { seq: 7, subject: 'a.b', timeText: '2026-11-21T15:12:01.5Z' },
-      pending: 3,
-    });
-    expect(readDirectReply(added({ 'Nats-Num-Pending': '0' }), 204, bytes(''))).toEqual({ kind: 'end', pending: 0 });
-    expect(readDirectReply(added({}), 404, bytes(''))).toEqual({ kind: 'none' });
-  });
-
-  it('from a server before 2.11 has no remaining count', () => {
-    const headers = added({ ...stamp, 'Nats-Sequence': '7' });
-    expect(readDirectReply(headers, undefined, bytes('x'))).toMatchObject({ kind: 'message', pending: null });
-  });
-
-  it('is unreadable without the headers that the server adds', () => {
-    expect(readDirectReply(undefined, undefined, bytes('x'))).toEqual({ kind: 'unreadable' });
-    expect(readDirectReply(added({ ...stamp, 'Nats-Sequence': '-7' }), undefined, bytes('x'))).toEqual({
-      kind: 'unreadable',
-    });
-    expect(readDirectReply(added({ 'Nats-Sequence': '7' }), undefined, bytes('x'))).toEqual({ kind: 'unreadable' });
-    expect(readDirectReply(added({}), 408, bytes(''))).toEqual({ kind: 'unreadable' });
   });
 });

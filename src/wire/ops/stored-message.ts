@@ -1,6 +1,7 @@
 import type { MessageHeaders } from '../../domain/messages/reading/messages';
-import { count, type Count } from '../../domain/base/count';
-import { serverMs, type ServerMs } from '../../domain/base/time';
+import { textOf } from '../../domain/messages/bodies/utf8';
+import type { Count } from '../../domain/base/count';
+import type { ServerMs } from '../../domain/base/time';
 import { counter, field, fields, Mismatch, optional, time } from '../decode';
 import { apiFamily } from '../family';
 import { isMarked } from '../json';
@@ -12,7 +13,6 @@ export interface StoredMessage {
   readonly time: ServerMs;
   /** With nanosecond precision. */
   readonly timeText: string;
-  /** From a replica, as the client library parsed them: their order and malformed lines are lost. */
   readonly headers: MessageHeaders;
   /** The raw header block. Empty if the message has no headers. */
   readonly headerBlock: Uint8Array;
@@ -34,60 +34,7 @@ export const storedMessageReply = apiFamily<StoredMessage>('STREAM.MSG.GET', (re
   };
 });
 
-/** One reply to `DIRECT.GET`: a message, or why there is none. */
-export type DirectReply =
-  | {
-      readonly kind: 'message';
-      readonly message: Omit<StoredMessage, 'headerBlock'>;
-      /**
-       * Number of matching messages after this one. `null`: the server does not count them, and sends only one message.
-       */
-      readonly pending: Count | null;
-    }
-  /**
-   * The end of a batch, with the number of matching messages after it.
-   * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L5901
-   */
-  | { readonly kind: 'end'; readonly pending: Count | null }
-  | { readonly kind: 'none' }
-  /** Rejected or malformed. */
-  | { readonly kind: 'unreadable' };
-
-/**
- * Decodes a reply from the headers that the server appends (`genHeader`). They come last, whatever the publisher wrote
- * before them.
- * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L5899
- */
-export function readDirectReply(
-  added: ReadonlyMap<string, string> | undefined,
-  status: number | undefined,
-  payload: Uint8Array,
-  earlier: readonly (readonly [string, string])[] = [],
-): DirectReply {
-  const seq = digits(added?.get('Nats-Sequence'));
-  const pending = digits(added?.get('Nats-Num-Pending'));
-  if (seq !== null) {
-    const subject = added?.get('Nats-Subject') ?? '';
-    const timeText = added?.get('Nats-Time-Stamp') ?? '';
-    const ms = Date.parse(timeText);
-    if (subject === '' || Number.isNaN(ms)) return { kind: 'unreadable' };
-    const own = [...earlier, ...[...(added ?? [])].filter(([name]) => !appended.has(name))];
-    const headers = { kind: 'read', fields: own } as const;
-    return {
-      kind: 'message',
-      message: { seq, subject, time: serverMs(ms), timeText, headers, body: payload },
-      pending,
-    };
-  }
-  if (status === 204) return { kind: 'end', pending };
-  return status === 404 ? { kind: 'none' } : { kind: 'unreadable' };
-}
-
-const appended: ReadonlySet<string> = new Set(
-  ['Stream', 'Subject', 'Sequence', 'Time-Stamp', 'Num-Pending', 'Last-Sequence'].map((name) => `Nats-${name}`),
-);
 const none = new Uint8Array();
-const strict = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**
  * Parses a header block: `NATS/1.0`, then one line per header, where names may repeat. A malformed block is reported as
@@ -121,18 +68,6 @@ function trimSpaces(text: string): string {
   while (start < end && isBlank(start)) start += 1;
   while (end > start && isBlank(end - 1)) end -= 1;
   return text.slice(start, end);
-}
-
-function textOf(bytes: Uint8Array): string | null {
-  try {
-    return strict.decode(bytes);
-  } catch {
-    return null;
-  }
-}
-
-function digits(text: string | undefined): Count | null {
-  return text !== undefined && /^\d{1,20}$/.test(text) ? count(BigInt(text)) : null;
 }
 
 /** Never truncated, because the subject is used in follow-up requests. */

@@ -11,6 +11,9 @@ const magics: readonly (readonly [BodyCompression, readonly number[]])[] = [
   ['lz4', [0x04, 0x22, 0x4d, 0x18]],
 ];
 
+/** Rules out most bodies at once. */
+const firstBytes = new Set(magics.map(([, bytes]) => bytes[0]));
+
 /** A `Map`, because the header value could match an `Object.prototype` property. */
 const named: ReadonlyMap<string, BodyCompression> = new Map([
   ['gzip', 'gzip'],
@@ -28,15 +31,15 @@ const named: ReadonlyMap<string, BodyCompression> = new Map([
  * none is detected.
  */
 export function detectCompression(body: Uint8Array, encoding: string): BodyCompression | null {
-  const magic = magics.find(([, bytes]) => bytes.every((byte, index) => body[index] === byte));
-  if (magic !== undefined) return magic[0];
-  const start = textStart(body, 4096);
-  if (start !== null && isReadable(start)) return null;
-  return named.get(encoding) ?? (isZlib(body) ? 'zlib' : null);
+  const magic = firstBytes.has(body[0]) && magics.find(([, bytes]) => bytes.every((byte, at) => body[at] === byte));
+  if (magic) return magic[0];
+  const suggested = named.get(encoding) ?? (isZlib(body[0], body[1]) ? 'zlib' : null);
+  const start = suggested && textStart(body, 4096);
+  return start !== null && isReadable(start) ? null : suggested;
 }
 
 /** Method 8, a window of at most 32 KiB, and a header divisible by 31 (RFC 1950). */
-function isZlib([method, flags]: Uint8Array): boolean {
+function isZlib(method: number | undefined, flags: number | undefined): boolean {
   if (method === undefined || flags === undefined) return false;
   return (method & 0x0f) === 8 && method >> 4 <= 7 && (flags & 0x20) === 0 && (method * 256 + flags) % 31 === 0;
 }

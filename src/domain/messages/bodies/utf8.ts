@@ -1,8 +1,21 @@
 const exact = { fatal: true, ignoreBOM: true };
 const strict = new TextDecoder('utf-8', exact);
+const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
+
+/** Decodes UTF-8, with U+FFFD in place of what is invalid. */
+export function lenientText(bytes: Uint8Array): string {
+  // In a browser, each call of the decoder takes longer than this takes for a short text in ASCII.
+  let ascii = 0;
+  while (bytes.length <= 64 && ascii < bytes.length && (bytes[ascii] ?? 0x80) < 0x80) ascii += 1;
+  return ascii === bytes.length ? String(Reflect.apply(String.fromCharCode, null, bytes)) : lenient.decode(bytes);
+}
 
 /** Decodes UTF-8; `null` if it is invalid. */
 export function textOf(bytes: Uint8Array): string | null {
+  // An exception takes many times as long as decoding, so the strict decoder gets only what may be a stored U+FFFD.
+  const text = lenientText(bytes);
+  if (!text.includes('\ufffd')) return text;
+  if (!bytes.some((byte, at) => byte === 0xef && bytes[at + 1] === 0xbf && bytes[at + 2] === 0xbd)) return null;
   try {
     return strict.decode(bytes);
   } catch {
@@ -26,7 +39,7 @@ const maxControlShare = 0.1;
 
 /** Whether this is human-readable text rather than binary data that happens to be valid UTF-8. */
 export function isReadable(text: string): boolean {
-  if (text === '') return true;
+  if (!/\p{Cc}/u.test(text)) return true;
   if (text.includes('\u0000')) return false;
   const start = text.slice(0, 4096);
   const controls = start.match(/[\p{Cc}]/gu)?.filter((character) => !/\s/.test(character)).length ?? 0;

@@ -11,9 +11,12 @@ import {
 import { nestedTypes, reflect } from '@bufbuild/protobuf/reflect';
 import { base64Encode } from '@bufbuild/protobuf/wire';
 import { type Result, err, ok } from '../../../lib/result';
+import type { SoughtProtobufField } from '../bodies/find-protobuf-field';
 import { wireFields } from '../bodies/protobuf-fields';
 import { storedFiles, registryOf } from './descriptor-set';
 import { shortenFloats } from './floats';
+import { soughtByNames } from './named-search';
+import type { FieldFault } from './numbered-search';
 import { fitOf } from './type-fit';
 import { showUnknownFields, parseApartFromUnknown } from './unknown-fields';
 
@@ -87,6 +90,12 @@ export class ProtobufTypes {
     } catch (error) {
       return err(detailOf(error));
     }
+  }
+
+  /** What a search sends to the engine to find a field of this type with a value. */
+  sought(name: string, path: string, text: string): Result<SoughtProtobufField, FieldFault> {
+    const type = this.#registry.getMessage(name);
+    return type === undefined ? err({ kind: 'unsearchable', name, known: [] }) : soughtByNames(type, path, text);
   }
 
   /** The message as JSON to be edited. `null`: encoding that JSON would not give the same message. */

@@ -92,3 +92,8 @@ function scalarShape(scalar: ScalarType): FieldShape {
     inner: null,
   };
 }
+
+/** Of one value of a field that is not a map. */
+export function wireTypeOf({ message, scalar = ScalarType.INT32 }: DescField): WireType {
+  return message ? WireType.LengthDelimited : (wireTypesOfScalars[scalar] ?? WireType.Varint);
+}

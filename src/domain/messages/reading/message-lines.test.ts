@@ -36,6 +36,13 @@ it.each<[string, SavedSearch | null, object, object]>([
   ['the search was incomplete', { sequences: [1, 2], isComplete: false }, {}, { complete: false }],
 ])('says whether the file is complete if %s', (_, search, progress, summary) => {
   const selection = { stream: 'S', filter: '', from: 1, to: 9, search };
-  const line = summaryLine(selection, { next: 10, messages: 2, bytes: 0, expired: 0, ...progress });
+  const line = summaryLine(selection, {
+    next: 10,
+    messages: 2,
+    bytes: 0,
+    expired: 0,
+    usedReplicas: false,
+    ...progress,
+  });
   expect(JSON.parse(line)).toMatchObject({ summary });
 });

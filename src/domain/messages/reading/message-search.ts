@@ -1,5 +1,7 @@
 import { add, approximate, compare, max, subtract, type Count } from '../../base/count';
 import type { StreamKey } from '../../base/ids';
+import type { DurationMs } from '../../base/time';
+import type { SoughtField } from '../bodies/find-field';
 import type { SearchText } from '../bodies/find-text';
 import type { MessageListItem, SequenceRange, StreamFacts } from './messages';
 
@@ -10,7 +12,7 @@ import type { MessageListItem, SequenceRange, StreamFacts } from './messages';
 
 export const maxSearchTextLength = 200;
 export const maxMatches = 1000;
-export const maxStepMessages = 5000;
+export const maxStepMessages = 250_000;
 export const maxStepBytes = 8 * 1024 * 1024;
 
 export interface RangeArgs extends SequenceRange {
@@ -19,12 +21,20 @@ export interface RangeArgs extends SequenceRange {
   readonly filter: string;
 }
 
-export interface SearchStepArgs extends RangeArgs, SearchText {
+export interface StepArgs extends RangeArgs {
+  /** The step reads no more, which is how a page sets its pace. */
+  readonly maxMessages: number;
+}
+
+export type Sought = ({ readonly kind: 'text' } & SearchText) | SoughtField;
+
+export interface SearchStepArgs extends StepArgs {
+  readonly sought: Sought;
   /** The step ends with this many matches. */
   readonly wanted: number;
 }
 
-export interface LinesStepArgs extends RangeArgs {
+export interface LinesStepArgs extends StepArgs {
   /** Only these sequences of the range, in ascending order; `null`: all. */
   readonly only: readonly Count[] | null;
 }
@@ -38,28 +48,40 @@ export interface RangeProgress {
   readonly bytes: number;
   /** Sequences that fell off the start of the stream before they were read. Not all need have held a message. */
   readonly expired: number;
+  /** A replica answered in place of the leader. */
+  readonly usedReplicas: boolean;
+}
+
+/** How the servers responded during a step. */
+export interface StepLoad {
+  /** Of the leader to a request for the stream's state, before any message was read. */
+  readonly responseMs: DurationMs;
+  /** Of the stream, by that response. */
+  readonly lastSeq: Count;
+  readonly readingMs: DurationMs;
+  /** How often the reading waited for a response. */
+  readonly roundTrips: number;
 }
 
 export interface RangeStep extends RangeProgress {
   /** The stream ends before the range does, so it is no longer the stream that was being read. Nothing was read. */
   readonly isReplaced: boolean;
+  readonly load: StepLoad;
 }
 
 export interface SearchFindings {
   readonly matches: readonly MessageListItem[];
-  /** Bodies that are not text. Text is found in them only where it is stored as UTF-8. */
-  readonly binary: number;
+  /** Bodies without a match that are not what the search expects: text, JSON or Protobuf. */
+  readonly misfits: number;
   /** Compressed bodies without a match that could not be searched to their end. */
   readonly unopened: number;
-  /** A replica answered in place of the leader. */
-  readonly usedReplicas: boolean;
 }
 
 export interface SearchStep extends RangeStep, SearchFindings {}
 
 export interface LinesStep extends RangeStep {
-  /** One line of JSON for each message, in UTF-8. */
-  readonly lines: Uint8Array;
+  /** One line of JSON for each message, in UTF-8 and in pieces. */
+  readonly lines: readonly Uint8Array[];
 }
 
 export const notStarted = ({ from }: SequenceRange): RangeProgress => ({
@@ -67,6 +89,7 @@ export const notStarted = ({ from }: SequenceRange): RangeProgress => ({
   messages: 0,
   bytes: 0,
   expired: 0,
+  usedReplicas: false,
 });
 
 export function advanced(before: RangeProgress, step: RangeProgress): RangeProgress {
@@ -75,6 +98,7 @@ export function advanced(before: RangeProgress, step: RangeProgress): RangeProgr
     messages: before.messages + step.messages,
     bytes: before.bytes + step.bytes,
     expired: before.expired + step.expired,
+    usedReplicas: before.usedReplicas || step.usedReplicas,
   };
 }
 

@@ -30,7 +30,7 @@ function listening() {
     asked.push(subject);
     return Promise.resolve({
       ok: true,
-      value: { subject, payload: new Uint8Array(), headers: new Map(), receivedAt: clock.now() },
+      value: { subject, payload: new Uint8Array(), receivedAt: clock.now() },
     });
   };
   const activity = new ClientActivity({

@@ -1,0 +1,9 @@
+import { jsonFieldFinder, type SoughtJsonField } from './find-json-field';
+import { protobufFieldFinder, type SoughtProtobufField } from './find-protobuf-field';
+
+export type SoughtField = SoughtJsonField | SoughtProtobufField;
+
+/** Returns a function that says whether a body has the field with the value. `null`: the body has another format. */
+export function fieldFinder(sought: SoughtField): (body: Uint8Array) => boolean | null {
+  return sought.kind === 'json' ? jsonFieldFinder(sought) : protobufFieldFinder(sought);
+}

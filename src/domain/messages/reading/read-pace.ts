@@ -1,0 +1,45 @@
+import type { Count } from '../../base/count';
+import type { DurationMs } from '../../base/time';
+import { maxStepMessages, type RangeStep } from './message-search';
+
+/*
+ * The default pace of a search or a save. It keeps the servers busy for a share of the time, so it is as fast as they
+ * are, and it yields to publishers and to whatever else makes the servers respond more slowly.
+ */
+
+export interface ReadPace {
+  /** For the next step. */
+  readonly maxMessages: number;
+  /** From the start of the last step to that of the next. */
+  readonly intervalMs: DurationMs;
+  /** The leader's quickest response so far, which is about the time that the network takes. */
+  readonly quickestMs: DurationMs;
+  /** Of the stream at the last step. `null`: there has been none. */
+  readonly lastSeq: Count | null;
+}
+
+const intervalsMs = { least: 250, most: 5000 } as const;
+const leastMessages = 100;
+/** A replica stores nothing while it collects a batch, so a stream that is being written gets far less. */
+const shares = { quiet: 0.5, written: 0.04 } as const;
+/** A response that takes this much longer than the quickest shows a busy server, and divides the share. */
+const slow = { times: 2, plusMs: 10, divisor: 4 } as const;
+
+export const firstPace: ReadPace = { maxMessages: 1000, intervalMs: 0, quickestMs: Infinity, lastSeq: null };
+
+export function paceAfter(pace: ReadPace, { messages, load }: Pick<RangeStep, 'messages' | 'load'>): ReadPace {
+  const { responseMs, readingMs, roundTrips, lastSeq } = load;
+  const quickestMs = Math.min(pace.quickestMs, responseMs);
+  const isWritten = pace.lastSeq !== null && pace.lastSeq !== lastSeq;
+  const isSlow = responseMs > slow.times * quickestMs + slow.plusMs;
+  const share = (isWritten ? shares.written : shares.quiet) / (isSlow ? slow.divisor : 1);
+  // Time on the network costs the servers nothing. It is only an estimate, so a part of the time counts in any case.
+  const workMs = Math.max(readingMs - roundTrips * quickestMs, readingMs / 4, 1);
+  const fitting = (messages * share * intervalsMs.least) / workMs;
+  return {
+    maxMessages: Math.round(Math.max(leastMessages, Math.min(fitting, 4 * pace.maxMessages, maxStepMessages))),
+    intervalMs: Math.min(Math.max(workMs / share, intervalsMs.least), intervalsMs.most),
+    quickestMs,
+    lastSeq,
+  };
+}
