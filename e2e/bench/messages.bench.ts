@@ -1,40 +1,14 @@
 import { expect, test, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.mjs';
-import { report } from '../../src/testing/bench-results';
 import { goTo, openDemo } from '../support/console';
 import { startWorld, type World } from '../support/world';
+import { fillBigStream } from './big-stream';
 import { measured } from './measured';
-
-const messages = 1_000_000;
-const subjects = 100_000;
-/** Messages published between checks that the server is keeping up. */
-const burst = 20_000;
 
 let world: World;
 test.beforeAll(async () => {
   test.setTimeout(600_000);
   world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
-  const app = await connectAs(world.cluster, 'app');
-  await world.cluster.waitUntilHealthy();
-  const manager = await app.jetstreamManager({ checkAPI: false });
-  await expect(async () => {
-    await manager.streams.add({ name: 'BIG', subjects: ['big.>'], num_replicas: 1, allow_direct: true });
-  }).toPass({ timeout: 20_000 });
-  const body = new TextEncoder().encode(JSON.stringify({ order: 4711, customer: 'Ada', lines: [1, 2, 3] }));
-  for (let sent = 0; sent < messages; sent += burst) {
-    for (let index = 0; index < burst; index += 1) {
-      const number = (sent + index) % subjects;
-      app.publish(`big.${String(number % 100)}.${String(number)}`, body);
-    }
-    await app.flush();
-    // Messages that a server has received but not yet stored are held in memory.
-    await expect
-      .poll(async () => (await manager.streams.info('BIG')).state.messages, { timeout: 60_000 })
-      .toBeGreaterThanOrEqual(sent + burst / 2);
-  }
-  await expect.poll(async () => (await manager.streams.info('BIG')).state.messages, { timeout: 60_000 }).toBe(messages);
-  for (const seq of [10, 11, 500_000]) await manager.streams.deleteMessage('BIG', seq);
-  await app.close();
+  await fillBigStream(world, [10, 11, 500_000]);
 });
 test.afterAll(() => world.dispose());
 
@@ -92,31 +66,13 @@ test('a stream of 1,000,000 messages and 100,000 subjects', async ({ browser, pa
   });
 });
 
-test('searching and saving', async ({ browser, page }) => {
-  test.setTimeout(600_000);
+test('searching', async ({ browser, page }) => {
   await openDemo(page, world);
   await goTo(page, 'streams/APP/BIG/messages?find=on');
   await page.getByLabel('Text in bodies and headers').fill('in no message');
-  let from = 1001;
-  /** Reads a range that has not been read before, and returns the time from the click to its end. */
-  const timed = async (button: string, status: string, count: number) => {
-    const to = from + count - 1;
-    await page.getByLabel('To (default: newest)').fill(String(to));
-    await page.getByLabel('From (default: oldest)').fill(String(from));
-    from += count;
-    const startedAt = performance.now();
-    await page.getByRole('button', { name: button, exact: true }).click();
-    await page.waitForFunction(
-      ({ selector, end }) => document.querySelector(selector)?.textContent.includes(end),
-      { selector: `[data-testid="${status}"][data-state="done"]`, end: `to ${to.toLocaleString('en')}.` },
-      { polling: 50, timeout: 120_000 },
-    );
-    return performance.now() - startedAt;
-  };
-  const search = () => timed('Search', 'search-status', 100_000);
-  const save = () => timed('Save range as JSON lines', 'save-status', 10_000);
-  report('search of 100,000 messages, from a replica', 'ms', [await search(), await search(), await search()]);
-  await expect(page.getByTestId('search-status')).toContainText(/Read 100,000 messages.*Read from any replica/);
-  report('saving 10,000 messages, from the leader', 'ms', [await save(), await save(), await save()]);
-  await measured(browser, page, 'messages: search', search);
+  await page.getByLabel('To (default: newest)').fill('100000');
+  await measured(browser, page, 'messages: search', async () => {
+    await page.getByRole('button', { name: 'Search', exact: true }).click();
+    await expect(page.getByTestId('search-status')).toHaveAttribute('data-state', 'done', { timeout: 60_000 });
+  });
 });

@@ -108,8 +108,19 @@ export const benchTables = {
   ],
   messages: [
     summaryHead,
-    summary('Searching 100,000 messages', /^search of 100,000 messages/),
-    summary('Saving 10,000, one by one from the leader', /^saving 10,000 messages/),
+    ...Object.entries({ service: 'through the service', page: 'in page-only mode' }).flatMap(([mode, where]) => [
+      summary(`Searching at full speed ${where}`, `a million messages, ${mode}: search`),
+      summary('Saving', `a million messages, ${mode}: save`),
+      summary('The CLI, between those runs', `a million messages, ${mode}: cli`),
+      summary('Searching, as a multiple of the CLI', `a million messages, ${mode}: search against the CLI`),
+      summary('Saving, as a multiple of the CLI', `a million messages, ${mode}: save against the CLI`),
+    ]),
+    summary('Peak memory of the service after one search and one save', /^peak memory of the service after two/),
+    summary('Its growth with two more of each', 'its growth with four million more'),
+    summary("A publisher's p99 latency", "a publisher's p99, alone"),
+    summary('The same beside a search at the default pace', "a publisher's p99, beside a search"),
+    summary('Its rise', "a publisher's p99, its rise"),
+    summary('Messages that this search reads a second', 'messages searched a second beside a publisher'),
     worst('Task time during a search', 'task time, messages: search'),
   ],
   verifying: [

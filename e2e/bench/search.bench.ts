@@ -1,0 +1,144 @@
+import { execFile } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { promisify } from 'node:util';
+import { expect, test } from '@playwright/test';
+import { ensureNatsCli } from '../../scripts/nats-cli/ensure.mjs';
+import { report } from '../../src/testing/bench-results';
+import { chooseRole, goTo, waitForOverview } from '../support/console';
+import { clientUrl, startService, stopServices } from '../support/service';
+import { startWorld, type World } from '../support/world';
+import { fillBigStream, messages } from './big-stream';
+import { openUnwatched, type UnwatchedPage } from './unwatched-page';
+
+const rounds = 3;
+
+let world: World;
+/** The client port of the stream's server, which the CLI and the service use. */
+let url: string;
+test.beforeAll(async () => {
+  world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
+  const leader = await fillBigStream(world);
+  const server = world.cluster.servers.find(({ name }) => name === leader)!;
+  url = clientUrl(server);
+});
+let opened: UnwatchedPage | null = null;
+test.afterEach(async () => {
+  await opened?.close();
+  opened = null;
+  await stopServices();
+});
+test.afterAll(() => world.dispose());
+
+async function nats(command: string): Promise<string> {
+  const { path } = await ensureNatsCli();
+  const { user, password } = world.cluster.logins.app;
+  const env = { ...process.env, NATS_USER: user, NATS_PASSWORD: password };
+  const args = `--no-context -s ${url} bench js ${command} --stream BIG --no-progress`.split(' ');
+  return (await promisify(execFile)(path, args, { env })).stdout;
+}
+
+async function timed(act: () => Promise<unknown>): Promise<number> {
+  const startedAt = performance.now();
+  await act();
+  return performance.now() - startedAt;
+}
+
+async function openSearch(mode: 'page' | 'service', isFullSpeed: boolean) {
+  const service = mode === 'service' ? await startService({ ...world.serviceOptions('admin'), urls: [url] }) : null;
+  opened = await openUnwatched(async (page) => {
+    await page.goto(service?.address ?? world.demoUrl);
+    await (service === null ? chooseRole(page, 'admin') : waitForOverview(page));
+    await goTo(page, 'streams/APP/BIG/messages?find=on');
+    await page.getByLabel('Text in bodies and headers').fill('in no message');
+    await page.getByLabel('To (default: newest)').fill(String(messages));
+    await page.getByLabel('Full speed').setChecked(isFullSpeed);
+  });
+  return { page: opened, service };
+}
+
+/** Runs in the page. Presses a button, waits until a run has come to that state, and returns what its status says. */
+function press(label: string, testId: string, state: string): Promise<string> {
+  const status = () => document.querySelector<HTMLElement>(`[data-testid="${testId}"][data-state="${state}"]`);
+  const earlier = status();
+  [...document.querySelectorAll('button')].find(({ textContent }) => textContent === label)?.click();
+  return new Promise((resolve) => {
+    const observer = new MutationObserver(() => {
+      const found = status();
+      if (found === null || found === earlier) return;
+      observer.disconnect();
+      resolve(found.innerText);
+    });
+    observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['data-state'] });
+  });
+}
+
+async function readAll(page: UnwatchedPage, button: string, testId: string) {
+  expect(await page.run(press, button, testId, 'done')).toContain('Read 1,000,000 messages');
+}
+
+function peakMemoryMiB(pid: number): number {
+  return Number(/VmHWM:\s+(\d+)/.exec(readFileSync(`/proc/${String(pid)}/status`, 'utf8'))?.[1]) / 1024;
+}
+
+for (const mode of ['service', 'page'] as const)
+  test(`full speed beside the CLI, ${mode}`, async () => {
+    const { page, service } = await openSearch(mode, true);
+    const results = [];
+    for (let round = 0; round < rounds; round += 1) {
+      const cli = await timed(() => nats(`ordered --msgs ${String(messages)}`));
+      const search = await timed(() => readAll(page, 'Search', 'search-status'));
+      const save = await timed(() => readAll(page, 'Save range as JSON lines', 'save-status'));
+      const memory = service !== null && process.platform === 'linux' ? peakMemoryMiB(service.pid()) : null;
+      results.push({ cli, search, save, memory });
+    }
+    for (const what of ['cli', 'search', 'save'] as const)
+      report(
+        `a million messages, ${mode}: ${what}`,
+        'ms',
+        results.map((result) => result[what]),
+      );
+    for (const [what, median] of [
+      ['search', 2],
+      ['save', 3],
+    ] as const)
+      report(
+        `a million messages, ${mode}: ${what} against the CLI`,
+        '',
+        results.map((result) => result[what] / result.cli),
+        { median },
+      );
+    const [first, last] = [results[0]?.memory, results.at(-1)?.memory];
+    if (!first || !last) return;
+    report('peak memory of the service after two million messages', 'MiB', [first]);
+    report('its growth with four million more', 'MiB', [last - first], { max: 32 });
+  });
+
+/** Of one client that publishes a thousand messages a second to the stream, each with an acknowledgement (ms). */
+async function publishersP99(): Promise<number> {
+  const output = await nats('pub sync big.new --size 47 --throughput 1000 --duration 3s');
+  const microseconds = /P99: ([\d,.]+)us/.exec(output)?.[1];
+  if (microseconds === undefined) throw new Error(`The CLI printed no P99:\n${output}`);
+  return Number(microseconds.replaceAll(',', '')) / 1000;
+}
+
+test('a publisher beside the default pace', async () => {
+  const { page } = await openSearch('service', false);
+  const alone = [];
+  const beside = [];
+  const rates = [];
+  for (let round = 0; round < 7; round += 1) {
+    alone.push(await publishersP99());
+    // The search starts while the publisher is at work, and reads for nearly all of its time.
+    const publishing = publishersP99();
+    await page.run(press, 'Search', 'search-status', 'running');
+    const tookMs = await timed(() => publishing);
+    const status = await page.run(press, 'Stop', 'search-status', 'stopped');
+    beside.push(await publishing);
+    const read = /Read ([\d,]+) messages/.exec(status)?.[1] ?? '';
+    rates.push((Number(read.replaceAll(',', '')) * 1000) / tookMs);
+  }
+  const before = report("a publisher's p99, alone", 'ms', alone);
+  const after = report("a publisher's p99, beside a search", 'ms', beside);
+  report("a publisher's p99, its rise", '%', [100 * (after.median / before.median - 1)], { median: 25 });
+  report('messages searched a second beside a publisher', '', rates);
+});
