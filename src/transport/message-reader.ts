@@ -19,7 +19,7 @@ const noRespondersStatus = new TextEncoder().encode('NATS/1.0 503');
 export function messageReader(): (message: Msg) => LinkMessage {
   let subject = '';
   return (message) => {
-    if (!isUndecoded(message)) throw new Error('nats.ws no longer has the bytes of a message');
+    if (!isUndecoded(message)) throw new Error('nats.ws has changed');
     const { _msg: line, _rdata: whole } = message;
     if (!spells(line.subject, subject)) subject = message.subject;
     if (line.hdr <= 0) return { subject, payload: whole, headerBlock: undefined, noResponders: false };

@@ -19,7 +19,6 @@ export type DirectReply =
   | { readonly kind: 'unreadable' };
 
 const [lineFeed, space, zero] = [0x0a, 0x20, 0x30];
-const statusLine = 'NATS/1.0\r\n';
 const noBytes = new Uint8Array();
 const noHeaders = readHeaderBlock(noBytes);
 
@@ -70,7 +69,7 @@ class DirectMessage implements StoredMessage {
     for (let at = first; at < end; at += 1) seq = seq * 10 + (block[at] ?? 0) - zero;
     this.seq = Number.isSafeInteger(seq) ? seq : count(BigInt(this.#text(first, end)));
     // An empty block, which has only its status line, cannot be told from none.
-    if (lines.stream === statusLine.length) return;
+    if (lines.stream === 'NATS/1.0\r\n'.length) return;
     // The line end before the server's lines, twice, gives the block its empty line back.
     this.headerBlock = block.slice(0, lines.stream + 2);
     this.headerBlock.copyWithin(lines.stream, lines.stream - 2);

@@ -36,7 +36,6 @@ export function textFinder({ text, matchCase }: SearchText): (within: string) =>
 
 /** Keeps every position: İ alone has a longer lower case, and that of Σ alone depends on its neighbours. */
 function lowerCase(text: string): string {
-  if (!/[İΣς]/.test(text)) return text.toLowerCase();
   return text.replaceAll('İ', 'i').toLowerCase().replaceAll('ς', 'σ');
 }
 

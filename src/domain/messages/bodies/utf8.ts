@@ -1,5 +1,4 @@
 const exact = { fatal: true, ignoreBOM: true };
-const strict = new TextDecoder('utf-8', exact);
 const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
 
 /** Decodes UTF-8, with U+FFFD in place of what is invalid. */
@@ -12,15 +11,10 @@ export function lenientText(bytes: Uint8Array): string {
 
 /** Decodes UTF-8; `null` if it is invalid. */
 export function textOf(bytes: Uint8Array): string | null {
-  // An exception takes many times as long as decoding, so the strict decoder gets only what may be a stored U+FFFD.
   const text = lenientText(bytes);
   if (!text.includes('\ufffd')) return text;
-  if (!bytes.some((byte, at) => byte === 0xef && bytes[at + 1] === 0xbf && bytes[at + 2] === 0xbd)) return null;
-  try {
-    return strict.decode(bytes);
-  } catch {
-    return null;
-  }
+  // U+FFFD may be what is stored. A strict decoder would tell, but its exception takes many times as long as this.
+  return new TextEncoder().encode(text).every((byte, at) => byte === bytes[at]) ? text : null;
 }
 
 /** Decodes the first bytes, tolerating a truncated last character; `null` if they are invalid UTF-8. */
