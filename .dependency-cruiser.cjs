@@ -73,6 +73,7 @@ const domainFolders = [
   'account',
   ...within('streaming', 'system move'),
   'failures',
+  'handovers',
   'runs',
 ].map((folder) => `${root}/domain/${folder}/`);
 

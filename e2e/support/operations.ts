@@ -148,6 +148,7 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
   const filter = { ...allFailures, stream };
   const choices = { isDirect: false, removesOriginals: false, rate: null };
   const resend = { draft: 'draft', source: { kind: 'failures', filter, only: [] }, choices };
+  const failover = { kind: 'failOver', stream, subjects: [] };
   return {
     refresh: request('refresh'),
     raiseEchoLimit: request('raiseEchoLimit', false, 'null'),
@@ -203,6 +204,15 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
       });
       return response.ok ? 'allowed' : refusalText(response.error);
     },
+    handoverDestinations: request('handoverDestinations', null, account),
+    planHandover: request('planHandover', failover, 'notMirror'),
+    // The stream is no mirror, so the refusal is the plan's own and not the role's.
+    startHandover: async () =>
+      (await request('startHandover', { choices: failover, basis: '', removes: false })()).replace(
+        /.*planChanged.*/,
+        'allowed',
+      ),
+    controlHandover: request('controlHandover', { id: 'none', stream, control: 'resume' }, 'false'),
     controlMove: request('controlMove', { kind: 'pause' }),
     testWebhook: route('POST', '/webhook'),
     'query:streamConfig': query('streamConfig', { stream }),

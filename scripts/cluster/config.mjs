@@ -48,7 +48,7 @@ jetstream {
   ${jetstream}
 }
 ${clientTls === undefined ? '' : clientPortTls(clientTls)}${config.websocket === false ? '' : websocket(config)}\
-${{ leaf: leafRemotes, single: () => '', member: cluster }[place.kind](config)}${!isLeaf && config.clusters.length > 1 ? gateways(config) : ''}${
+${{ leaf: leafRemotes, single: () => '', member: cluster }[place.kind](config)}${isLeaf && place.cluster !== server.name ? cluster(config) : ''}${!isLeaf && config.clusters.length > 1 ? gateways(config) : ''}${
     !isLeaf && hasLeafs ? leafListener(config) : ''
   }include ${quote(`../${isLeaf ? 'leaf-accounts.conf' : 'accounts.conf'}`)}
 ${extra}

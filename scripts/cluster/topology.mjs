@@ -54,7 +54,8 @@ export function superCluster(names) {
 export const hubName = 'central';
 
 /**
- * A cluster of three servers as the hub, and two leaf nodes, each with a JetStream domain of its own.
+ * A cluster of three servers as the hub, and two leaf nodes, each with a JetStream domain of its own. Leaf nodes that are
+ * named `leaf1a`, `leaf1b` and so on form a cluster.
  * @param {string[]} [names] defaults to `n1` to `n3`, `leaf1` and `leaf2`
  * @returns {Topology}
  */
@@ -83,8 +84,10 @@ export function singleServers(names = ['hub', 'leaf1']) {
 
 /** @param {string} name @returns {Place | undefined} */
 function leafPlace(name) {
-  const [, leaf] = /^leaf(\d+)$/.exec(name) ?? [];
-  return leaf === undefined ? undefined : { kind: 'leaf', cluster: name, domain: `edge${leaf}`, tags: ['edge'] };
+  const [, leaf] = /^leaf(\d+)[a-z]?$/.exec(name) ?? [];
+  return leaf === undefined
+    ? undefined
+    : { kind: 'leaf', cluster: `leaf${leaf}`, domain: `edge${leaf}`, tags: ['edge'] };
 }
 
 /** @param {string} name @returns {never} */

@@ -135,6 +135,15 @@ export const benchTables = {
     summary('The run, from its start to its end', /^sending \d+ failed messages again$/),
     summary('The CLI', /^nats CLI publishes \d+ with acknowledgements$/),
   ],
+  converting: [
+    ['Stream', 'Time', 'Longest wait of a publisher', 'Peak memory of the service'],
+    ...['250 MB by a mirror', '1 GB by a mirror', '1 GB by a snapshot'].map((one) => [
+      one,
+      figure(`converting ${one}`),
+      figure(`longest wait of a publisher while ${one.replace(' by', ' is converted by')}`),
+      figure(`memory of the service while ${one.replace(' by', ' is converted by')}`),
+    ]),
+  ],
   rules: [
     ['Time in each round, mean and maximum', ...ruleSizes.map((streams) => `${streams.toLocaleString('en')} streams`)],
     ...Object.entries({ 'All servers up': 'healthy', 'One server down': 'a server down' }).map(([label, state]) => [

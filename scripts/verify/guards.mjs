@@ -93,6 +93,7 @@ export const guards = {
   repairs: ['src/text/findings/', 'src/domain/actions/commands/rebuild'],
   replicas: ['commands', 'domain/cluster', 'engine/modules', 'flows'].map((layer) => `src/${layer}/verification/`),
   resend: within('src', 'commands/failures/ domain/failures/ engine/modules/failures/'),
+  handovers: within('src', 'commands/handovers/ domain/handovers/ service/handovers/'),
   fleet: ['src/collect/polls/', 'src/domain/cluster/model/', 'src/state/cluster/'],
   maintenance: ['src/domain/actions/maintenance/', 'src/flows/maintenance/', 'src/engine/modules/maintenance/'],
   replacement: ['src/flows/replacement/', 'src/domain/actions/maintenance/', 'src/domain/actions/rules/server-'],

@@ -18,6 +18,7 @@ const apart = {
   replicas: 'src/testing/verification',
   fleet: 'src/engine/large-account',
   resend: 'src/testing/resend',
+  handovers: 'src/testing/handovers',
 };
 
 const otherRealTests = () =>
@@ -152,6 +153,12 @@ export const parts = {
   resend: {
     what: 'Failed messages reach nats.go and nats.js once more, also if the service or a leader is killed (needs Go)',
     ...onServers('real', apart.resend, '--no-file-parallelism'),
+    needs: ['every server', 'service'],
+    load: 'suite',
+  },
+  handovers: {
+    what: 'Conversions and failovers under traffic lose nothing, with kills and a full disk (needs Go, Linux, unshare)',
+    ...onServers('real', apart.handovers, '--no-file-parallelism'),
     needs: ['every server', 'service'],
     load: 'suite',
   },

@@ -77,6 +77,8 @@ export function createCommands(given: CommandDeps) {
     ...actions,
     /** The accounts' own connections. */
     accounts: senders,
+    /** For the service's own long-running work. */
+    pipeline: whole,
     evacuation,
     mover,
     /** Call once for a session. */

@@ -1,4 +1,3 @@
-import { schemasContract } from './features/schemas';
 import type { AccountQueryFailure } from '../domain/account/queries';
 import type { Need } from '../domain/session/access/grants';
 import { roles, type Rights, type Role } from '../domain/session/access/roles';
@@ -14,6 +13,7 @@ import { configurationsContract } from './features/configurations';
 import { diagnosisContract } from './features/diagnosis';
 import { expectedContract } from './features/expected';
 import { failuresContract } from './features/failures';
+import { handoversContract } from './features/handovers';
 import { historyContract } from './features/history';
 import { jobsContract } from './features/jobs';
 import { liveSubjectsContract } from './features/live-subjects';
@@ -22,6 +22,7 @@ import { publishingContract } from './features/publishing';
 import { restoreContract } from './features/restore';
 import { routesContract } from './features/routes';
 import { runsContract } from './features/runs';
+import { schemasContract } from './features/schemas';
 import { signInContract } from './features/sign-in';
 import { streamingContract } from './features/streaming';
 import { usageContract } from './features/usage';
@@ -39,6 +40,7 @@ export const contract = {
   ...diagnosisContract,
   ...expectedContract,
   ...failuresContract,
+  ...handoversContract,
   ...historyContract,
   ...jobsContract,
   ...liveSubjectsContract,

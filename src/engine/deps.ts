@@ -6,6 +6,7 @@ import type { StreamingSignIn } from '../domain/streaming/system/system';
 import type { Result } from '../lib/result';
 import type { ConnectOptions, LinkProblem, Transport } from '../transport/transport';
 import type { EngineEntry, FromEngine, ToEngine } from './protocol';
+import type { EngineModule, ModuleContext } from './session/module';
 import type { KeyStore } from './sign-in/key-store';
 import type { AuditStore } from './storage/audit-store';
 import type { DocumentStore } from './storage/document-store';
@@ -41,6 +42,8 @@ export interface EngineDeps {
   readonly stateFault?: () => string | null;
   /** Of the service, whose pages share its memory and its connections. */
   readonly contentBudget?: ContentBudget;
+  /** Only the service converts streams and fails over. */
+  readonly openHandovers?: (context: ModuleContext) => EngineModule;
   /** `null` if the browser has no key store, in which case credentials cannot be sealed. */
   readonly keys: KeyStore | null;
   /** Web Locks, shared by all pages of the browser. `null` if unsupported. */

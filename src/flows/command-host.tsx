@@ -11,6 +11,7 @@ const SchemasDialog = lazy(async () => ({
   default: (await import('./messages/protobuf/schemas-dialog')).SchemasDialog,
 }));
 const KeepDialog = lazy(async () => ({ default: (await import('./failures/keep-dialog')).KeepDialog }));
+const HandoverDialog = lazy(async () => ({ default: (await import('./handovers/handover-dialog')).HandoverDialog }));
 
 /**
  * Hosts the dialog of the last opened command. The row or page that opened it cannot own it: they disappear with
@@ -48,6 +49,7 @@ function Opened({ opened, close }: { readonly opened: OpenedDialog; readonly clo
   if ('resend' in opened) return <ResendDialog of={opened.resend} onClose={onClose} />;
   if ('schemas' in opened) return <SchemasDialog account={opened.schemas} rule={opened.rule} onClose={onClose} />;
   if ('keep' in opened) return <KeepDialog stream={opened.keep} onClose={onClose} />;
+  if ('handover' in opened) return <HandoverDialog task={opened.handover} onClose={onClose} />;
   const { command, name, targets } = opened;
   if (isRebuild(command))
     return <RepairDialog stream={command.stream} replicas={command.replicas} name={name} onClose={onClose} />;

@@ -3,6 +3,7 @@ import type { ResendSource } from '../domain/failures/resend';
 import { createContext, useContext } from 'react';
 import type { Command } from '../domain/actions/commands/command';
 import type { StreamKey, AccountId } from '../domain/base/ids';
+import type { HandoverTask } from '../domain/handovers/handover';
 import type { TargetOption } from './target-choice';
 
 /** The command whose dialog is open. */
@@ -21,7 +22,8 @@ export type OpenedDialog =
   | ({ readonly verify: readonly StreamKey[] } & Ending)
   | ({ readonly resend: Exclude<ResendSource, { readonly kind: 'rest' }> } & Ending)
   | ({ readonly schemas: AccountId; readonly rule?: TypeRule } & Ending)
-  | ({ readonly keep: StreamKey } & Ending);
+  | ({ readonly keep: StreamKey } & Ending)
+  | ({ readonly handover: HandoverTask } & Ending);
 
 type Ending = Pick<OpenedCommand, 'onClose' | 'onSent'>;
 

@@ -8,7 +8,7 @@ import type { Translate } from '../ui/translate';
 const maxNamesShown = 12;
 
 /** How many messages a change deletes. */
-function describeRemoval(t: Translate, { atLeast, atMost }: Removal): string {
+export function describeRemoval(t: Translate, { atLeast, atMost }: Removal): string {
   if (atMost === null) return t('removal:uncounted');
   if (atLeast === atMost) return t('removal:exactly', { count: atMost });
   if (atLeast === 0) return t('removal:atMost', { count: atMost });

@@ -1,9 +1,10 @@
 import { ResendDialog } from './failures/resend-dialog';
 import { compareStreams } from '../domain/cluster/model/stream-order';
-import { isBulk, isStepDone, phaseOfRun, type Run } from '../domain/runs/run';
+import { isBulk, isHandover, isStepDone, phaseOfRun, type Run } from '../domain/runs/run';
 import { useStreams } from '../state/cluster/use-streams';
 import { useRows } from '../state/engine/use-topic';
 import { BulkDialog } from './bulk/bulk-dialog';
+import { HandoverDialog } from './handovers/handover-dialog';
 import { LeadersDialog } from './leaders/leaders-dialog';
 import { SpreadDialog } from './spread/spread-dialog';
 import { VerifyDialog } from './verification/verify-dialog';
@@ -18,6 +19,7 @@ export function ResumeRun({ run, onClose }: { readonly run: Run; readonly onClos
     return <VerifyDialog streams={task.streams.slice(from)} resumes={id} onClose={onClose} />;
   }
   if (task.kind === 'resend') return <ResendDialog of={{ kind: 'run', run }} onClose={onClose} />;
+  if (isHandover(task)) return <HandoverDialog task={{ ...task, id }} onClose={onClose} />;
   if (task.kind === 'leaders') return <LeadersDialog away={task.server} onClose={onClose} />;
   if (task.kind === 'spread') return <SpreadDialog onClose={onClose} />;
   if (!isBulk(task) || !steps.loaded || !streams.loaded) return null;

@@ -69,6 +69,7 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
       open: (onClose: () => void) => openCommand({ keep: key, onClose }),
     },
     duplicate: link('duplicate'),
+    convert: { open: (onClose: () => void) => openCommand({ handover: { kind: 'convert', stream: key }, onClose }) },
     purge: plan({ kind: 'streamPurge', stream: key, filter: null, upToSequence: null, keep: null }),
     seal: { ...own((close) => <SealDialog stream={key} onClose={close} />), isHidden: stream.config?.sealed !== false },
     delete: plan({ kind: 'streamDelete', stream: key }),

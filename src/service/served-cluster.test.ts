@@ -22,6 +22,7 @@ function busyCluster() {
     state: { requireLock: vi.fn(), fault: vi.fn(), noteFault: vi.fn() },
     terminal: { say: vi.fn(), warn: vi.fn(), explain: vi.fn() },
     fault: (error) => expect.unreachable(String(error)),
+    sibling: () => undefined,
   });
   return { served, calls, release, service: linkOver<ServiceCalls>(port2, () => released) };
 }
@@ -42,7 +43,7 @@ it('lists a busy cluster from its last report, and as unknown once that is old',
 it('reads no more from a page until its cluster has taken what came, and ends the page once', async () => {
   const { served, calls, release } = busyCluster();
   const socket = Object.assign(new EventEmitter(), { pause: vi.fn(), resume: vi.fn(), close: vi.fn() });
-  const close = served.servePage(socket as unknown as WebSocket, 'build', { name: 'ann', role: 'viewer' });
+  const close = served.servePage(socket as unknown as WebSocket, 'build', { name: 'ann', role: 'viewer' }, vi.fn());
   for (const byte of [1, 2]) socket.emit('message', Buffer.of(byte));
   close(1008, 'signed out');
   socket.emit('close');

@@ -1,5 +1,6 @@
 import type { MessagePort, Worker } from 'node:worker_threads';
 import type { WebSocket } from 'ws';
+import { may } from '../contract/contract';
 import type { AccountId } from '../domain/base/ids';
 import { localMs, type DurationMs } from '../domain/base/time';
 import type { Person } from '../domain/session/access/roles';
@@ -21,7 +22,12 @@ export interface ServedClusterDeps extends ClusterTag, ClusterConfig {
   readonly labelInRoles: string;
   readonly terminal: Terminal;
   readonly fault: (error: unknown) => void;
+  /** Another of the service's clusters, by its id. */
+  readonly sibling: (id: string) => ServedCluster | undefined;
 }
+
+/** The ids of the clusters in which a page's person may start a handover. */
+type HandoverReach = () => Promise<readonly string[]>;
 
 /** The service's end of its link with one cluster. Clusters share no connection, poll or stored data. */
 export class ServedCluster implements ClusterTag {
@@ -36,13 +42,14 @@ export class ServedCluster implements ClusterTag {
   readonly calls: Remote<ClusterCalls>;
   readonly #fault: ServedClusterDeps['fault'];
   readonly #pages = new Map<number, PageLine>();
+  readonly #reaches = new Map<number, { readonly person: string; readonly reach: HandoverReach }>();
   readonly #tenantSockets = new Map<AccountId, AccountSockets>();
   #lastPage = 0;
   #reported: { readonly state: ListedState; readonly at: number } | null = null;
 
   constructor(
     port: MessagePort | Worker,
-    { id, label, labelInRoles, frameOrigins, settings, state, terminal, fault }: ServedClusterDeps,
+    { id, label, labelInRoles, frameOrigins, settings, state, terminal, fault, sibling }: ServedClusterDeps,
   ) {
     this.id = id;
     this.label = label;
@@ -58,6 +65,11 @@ export class ServedCluster implements ClusterTag {
       requireLock: state.requireLock,
       diskFault: state.fault,
       noteDiskFault: state.noteFault,
+      otherClustersOf: async (name) => {
+        const page = [...this.#reaches.values()].findLast(({ person }) => person === name);
+        return ((await page?.reach()) ?? []).filter((other) => other !== id);
+      },
+      callOtherCluster: async (other, call) => (await sibling(other)?.calls.site(call)) ?? null,
     };
     this.calls = linkOver(port, () => own);
   }
@@ -79,16 +91,18 @@ export class ServedCluster implements ClusterTag {
   }
 
   /** Serves an admitted page. Closing it stops its requests and jobs, whether or not the page ever confirms. */
-  servePage(socket: WebSocket, build: string | null, person: Person): PageLine['close'] {
+  servePage(socket: WebSocket, build: string | null, person: Person, reach: HandoverReach): PageLine['close'] {
     const page = (this.#lastPage += 1);
     const listener = {
       receive: (data: unknown) => this.calls.fromPage(page, data).catch(this.#fault),
       end: () => {
+        this.#reaches.delete(page);
         if (this.#pages.delete(page)) this.calls.endPage(page).catch(this.#fault);
       },
     };
     const line = lineOver(socket, person, listener, person.account && this.#socketsOf(person.account));
     this.#pages.set(page, line);
+    if (may(person, 'startHandover')) this.#reaches.set(page, { person: person.name, reach });
     this.calls.openPage(page, person, build).catch(this.#fault);
     return line.close;
   }

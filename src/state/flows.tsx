@@ -15,6 +15,7 @@ import type { AccountId, ConsumerKey, ServerName, StreamKey } from '../domain/ba
 import type { Incident, IntendRequest, WithdrawIntentRequest } from '../domain/cluster/diagnosis/incident';
 import type { Client } from '../domain/cluster/model/client-list';
 import type { ConsumerModel, MetaGroup, ServerModel, StreamModel } from '../domain/cluster/model/cluster-model';
+import type { HandoverTask } from '../domain/handovers/handover';
 import type { Run } from '../domain/runs/run';
 import type { AccountReachability } from '../domain/session/access/account-route';
 import type { Lack, Need } from '../domain/session/access/grants';
@@ -121,6 +122,8 @@ export interface Flows {
   /** Moves a NATS Streaming system to JetStream. */
   readonly StreamingMove?: ComponentType<{ readonly system: StreamingSystem }>;
   readonly VerifyButton?: ComponentType<{ readonly streams: readonly StreamKey[] }>;
+  /** Opens a conversion, a failover or the return of an origin. */
+  readonly HandoverButton?: ComponentType<{ readonly task: HandoverTask; readonly label?: string }>;
   readonly ResumeRun?: ComponentType<{ readonly run: Run; readonly onClose: () => void }>;
   /** Sets up wall monitors. */
   readonly WallsScreen?: ComponentType;
@@ -180,6 +183,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   EditConsumer: runs('consumerUpdate'),
   StreamingMove: asks('controlMove'),
   VerifyButton: asks('verifyReplicas'),
+  HandoverButton: asks('startHandover'),
   ResumeRun: asks('startBulk', 'startResend'),
   WallsScreen: asks('manageWalls'),
   WebhookTest: asks('testWebhook'),

@@ -52,6 +52,7 @@ const flows: Required<Flows> = {
   ReplaceLink: part(async () => (await import('../../flows/replacement/replace-link')).ReplaceLink),
   StreamActions: part(async () => (await import('../../flows/stream-actions')).StreamActions),
   TriageActions: part(async () => (await import('../../flows/triage-actions')).TriageActions),
+  HandoverButton: part(async () => (await import('../../flows/handovers/handover-button')).HandoverButton),
   HoldUp: part(async () => (await import('../../pages/streams/hold-up/hold-up')).HoldUp),
   IntentButton: part(async () => (await import('../../flows/intent-button')).IntentButton),
   UnfinishedRestores: part(async () => (await import('../../flows/backups/unfinished-restores')).UnfinishedRestores),

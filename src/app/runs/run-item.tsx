@@ -3,7 +3,7 @@ import { controlNeeds } from '../../contract/features/runs';
 import { subjectOf } from '../../domain/actions/commands/subject';
 import type { StreamKey } from '../../domain/base/ids';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { isBulk, isJob, nameOfTask, phaseOfRun, type Run, type RunTask } from '../../domain/runs/run';
+import { isBulk, isHandover, isJob, nameOfTask, phaseOfRun, type Run, type RunTask } from '../../domain/runs/run';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { controlRun } from '../../state/actions/use-runs';
 import { useVerifications } from '../../state/cluster/use-verifications';
@@ -71,6 +71,7 @@ export function RunItem({ run, isStale, onResume, onLeave }: RunItemProps) {
         {isAllowed && (task.kind === 'verification' || task.kind === 'resend') && (
           <Button onClick={onResume}>{t(phaseOfRun(run) === 'idle' ? 'runs:resume' : 'verify:results')}</Button>
         )}
+        {isAllowed && isHandover(task) && <Button onClick={onResume}>{t('runs:open')}</Button>}
         {isAllowed && screen !== null && phaseOfRun(run) !== 'over' && (
           <ButtonLink href={screen} onClick={onLeave}>
             {t('runs:open')}

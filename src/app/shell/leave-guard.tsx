@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { isBulk, isJob, nameOfTask, phaseOfRun } from '../../domain/runs/run';
+import { isBulk, isHandover, isJob, nameOfTask, phaseOfRun } from '../../domain/runs/run';
 import { useRuns } from '../../state/actions/use-runs';
 import { beginWork, useWorkInProgress, workInProgress } from '../../state/actions/work-in-progress';
 import { useEngine } from '../../state/engine/engine-context';
@@ -31,7 +31,7 @@ function useRunsAsWork() {
   useEffect(() => {
     const active = runs.filter((run) => isDriven && phaseOfRun(run) === 'active');
     const ends = active.flatMap(({ task, account: ofRun }) => {
-      if (isJob(task) || task.kind === 'maintenance') return [];
+      if (isJob(task) || isHandover(task) || task.kind === 'maintenance') return [];
       const account = 'choices' in task ? task.choices.account : task.kind === 'resend' ? ofRun : null;
       return beginWork({
         kind: isBulk(task) || task.kind === 'spread' || task.kind === 'peerChange' ? 'streams' : task.kind,

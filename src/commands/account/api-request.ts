@@ -17,8 +17,11 @@ export const errorCodes = {
   unavailable: 10008,
   consumerNotFound: 10014,
   messageNotFound: 10037,
+  sequenceNotFound: 10043,
+  messageNotDeleted: 10057,
   streamNotFound: 10059,
   wrongLastSequence: 10071,
+  streamOffline: 10118,
 };
 
 export type Queried<Value> = Promise<Result<Value, AccountQueryFailure>>;

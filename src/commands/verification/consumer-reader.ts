@@ -1,4 +1,5 @@
 import { parseAckSubject } from '../../domain/account/consume';
+import type { ServerName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { err, ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
@@ -22,7 +23,7 @@ import { ReadWindow } from './read-window';
 const batchMessages = 2000;
 
 /** Reads a replica through a temporary consumer. After a fault, a new one continues where it stopped. */
-export function consumerReader(context: ReadContext, maxInactivity: DurationMs): ReplicaReader {
+export function consumerReader(context: ReadContext, maxInactivity: DurationMs): ReplicaReader<ServerName | null> {
   const window = new ReadWindow();
   return async (server, { from, to }, take) => {
     let next = from;
@@ -40,7 +41,7 @@ export function consumerReader(context: ReadContext, maxInactivity: DurationMs):
       if (read.ok || !mayPass(read.error)) return read;
       await pauseAfterFailure(context);
     }
-    return err({ kind: 'unread', servers: [server] });
+    return err({ kind: 'unread', servers: server === null ? [] : [server] });
   };
 }
 

@@ -14,7 +14,8 @@ const deadline: DurationMs = 5000;
 const maxPlacements = 80;
 
 interface Wanted {
-  readonly server: ServerName;
+  /** `null`: any. */
+  readonly server: ServerName | null;
   readonly from: number;
   /** The stream's limit for its consumers, or 0. */
   readonly maxInactivity: DurationMs;
@@ -33,7 +34,7 @@ export async function withConsumerOn<Value>(
     // Short, because every delivery carries it.
     const name = readerPrefix + randomId().slice(0, 6);
     const placed = await create(context, name, wanted);
-    const isWanted = placed.ok && placed.value.server === wanted.server;
+    const isWanted = placed.ok && (wanted.server === null || placed.value.server === wanted.server);
     const used = isWanted ? await use(name, placed.value.maxBatch) : null;
     // Also after a failure: a request without a response may have created it.
     const deleted = await send(context, 'DELETE', name, '');
@@ -41,7 +42,7 @@ export async function withConsumerOn<Value>(
     if (used !== null) return used;
     if (!deleted.ok) return deleted;
   }
-  return err({ kind: 'unread', servers: [wanted.server] });
+  return err({ kind: 'unread', servers: wanted.server === null ? [] : [wanted.server] });
 }
 
 async function create(context: ReadContext, name: string, { from, maxInactivity }: Wanted): Tried<PlacedConsumer> {

@@ -30,8 +30,8 @@ export interface ComparedRange {
 }
 
 /** Hands one replica's messages to `take`, in order, until the range or the replica ends or `take` returns `false`. */
-export type ReplicaReader = (
-  server: ServerName,
+export type ReplicaReader<Server = ServerName> = (
+  server: Server,
   range: ComparedRange,
   take: (batch: readonly DigestedMessage[]) => Promise<boolean>,
 ) => Tried<null>;

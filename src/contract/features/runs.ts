@@ -18,6 +18,7 @@ import { operation, topic, typed } from '../declare';
 import { jobAccess, mayStart } from '../job-rights';
 import { maxConfigLength } from '../limits';
 import { maySendAgain } from './failures';
+import { handingOver } from './handovers';
 
 const ofOperators = ofCluster('operator');
 /** It creates consumers, and shows no message. */
@@ -39,6 +40,9 @@ export const controlNeeds: Readonly<Record<RunTask['kind'], Need>> = {
   streamingMove: (rights) => allows(ofOperators, rights),
   verification: (rights) => allows(verifying, rights),
   resend: maySendAgain,
+  convert: (rights) => allows(handingOver, rights),
+  failOver: (rights) => allows(handingOver, rights),
+  comeBack: (rights) => allows(handingOver, rights),
   publishMany: (rights) => mayStart(rights, 'publishMany'),
   upload: (rights) => mayStart(rights, 'upload'),
   download: (rights) => mayStart(rights, 'download'),

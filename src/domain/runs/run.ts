@@ -5,6 +5,7 @@ import type { SequenceStepState } from '../actions/steps/run-steps';
 import { streamPlace, type AccountId, type ServerName, type StreamKey } from '../base/ids';
 import type { LocalMs } from '../base/time';
 import type { ResendTask } from '../failures/resend';
+import { handoverKinds, type HandoverTask } from '../handovers/handover';
 import type { MoveChoices } from '../streaming/move/move';
 import type { VerificationTask } from './verification';
 
@@ -35,6 +36,7 @@ export type RunTask =
   | BulkAction
   | VerificationTask
   | ResendTask
+  | HandoverTask
   /** `server`: the one that the leaders leave; `null` balances them. */
   | { readonly kind: 'leaders'; readonly server: ServerName | null }
   | { readonly kind: 'spread' }
@@ -92,6 +94,8 @@ export interface RunDriver {
   status(): RunStatus;
   readonly steps?: readonly RunStep[];
   readonly pause?: ((person: string | undefined) => unknown) | undefined;
+  /** It is taken back or given up on its own screen, which says what that leaves behind. */
+  readonly hasOwnControls?: true;
   /** Resolves with `false` if it cannot now. A run that is idle afterwards counts as cancelled. */
   readonly cancel?: (person: string | undefined) => unknown;
 }
@@ -109,8 +113,12 @@ export function isBulk(task: RunTask): task is BulkAction {
   return bulkKinds.includes(task.kind);
 }
 
+export function isHandover(task: RunTask): task is HandoverTask {
+  return handoverKinds.some((kind) => kind === task.kind);
+}
+
 export function isJob(task: RunTask): task is JobTask {
-  return 'stream' in task && task.kind !== 'peerChange';
+  return 'stream' in task && task.kind !== 'peerChange' && !isHandover(task);
 }
 
 export function isStepDone({ kind }: SequenceStepState): boolean {

@@ -1,4 +1,3 @@
-import { SchemasModule } from './schemas/module';
 import type { ModuleClass } from '../session/module';
 import { ActionsModule } from './actions/module';
 import { ActivityModule } from './activity/module';
@@ -13,6 +12,7 @@ import { EvacuationModule } from './evacuation/module';
 import { ExpectedModule } from './expected/module';
 import { FailuresModule } from './failures/module';
 import { FindingRecordsModule } from './finding-records/module';
+import { HandoversModule } from './handovers/module';
 import { HistoryModule } from './history/module';
 import { IncidentRecordsModule } from './incident-records/module';
 import { LagModule } from './lag/module';
@@ -20,6 +20,7 @@ import { LeadershipsModule } from './leaderships/module';
 import { MaintenanceModule } from './maintenance/module';
 import { RaftLogModule } from './raft-log/module';
 import { RunsModule } from './runs/module';
+import { SchemasModule } from './schemas/module';
 import { StepsModule } from './steps/module';
 import { StreamingMoveModule } from './streaming-move/module';
 import { StreamingModule } from './streaming/module';
@@ -52,6 +53,7 @@ export const engineModules: readonly ModuleClass[] = [
   StepsModule,
   FailuresModule,
   SchemasModule,
+  HandoversModule,
   MaintenanceModule,
   AssessmentModule,
   StreamingMoveModule,

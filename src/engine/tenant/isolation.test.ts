@@ -89,6 +89,7 @@ const isTrend: Record<TopicName, boolean> = {
   runSteps: false,
   verifications: false,
   move: false,
+  handovers: false,
 };
 
 const watches = (Object.keys(isTrend) as TopicName[]).flatMap((topic) =>

@@ -13,6 +13,7 @@ import { ContactIndicator, StreamDataIndicator } from '../../widgets/replica-sta
 import { TrendPanel } from '../../widgets/trends/trend-chart';
 import { BalancePanel } from './balance-panel';
 import { ConsumersSummary } from './consumers-summary';
+import { FailoverPanel } from './handover-notices';
 import { LastVerified } from './last-verified';
 import { MirrorsAndSourcesPanel } from './mirrors-sources-panel';
 import { replicaHref, ReplicaName } from './replica-cells';
@@ -25,6 +26,7 @@ export function StreamOverview({ stream }: { readonly stream: StreamModel }) {
     <>
       {UnfinishedRestores !== undefined && <UnfinishedRestores stream={stream.key} />}
       <StreamStats stream={stream} />
+      {stream.config?.mirrorOf != null && <FailoverPanel stream={stream} />}
       <Deferred>
         <History stream={stream} />
         <div className="grid items-start gap-4 @4xl:grid-cols-2">

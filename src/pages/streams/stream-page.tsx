@@ -23,6 +23,7 @@ import { useHasOneAccount } from '../../widgets/one-account';
 import { ConfigPanel } from './config-panel';
 import { ConsumersPanel } from './consumers-panel';
 import { DeletionNote } from './deletion-note';
+import { HandoverNotice } from './handover-notices';
 import { describeReduction } from './reduction-text';
 import { StreamOverview } from './stream-overview';
 import { StreamReplicas } from './stream-replicas';
@@ -47,6 +48,7 @@ export function StreamPage({ stream: key, tab }: StreamPageProps) {
       lead={stream && <Lead stream={stream} />}
       actions={stream && StreamActions && <StreamActions key={key} stream={stream} />}
     >
+      <HandoverNotice stream={key} />
       <StreamTabs stream={key} current={tab}>
         {isContent ? <Content stream={key} tab={tab} /> : <Reported stream={key} tab={tab} />}
       </StreamTabs>

@@ -39,7 +39,7 @@ export class Gate {
 
   /** The clusters in which the sender may do this, or without an operation has any role. */
   async clustersOf(
-    { request, target }: HttpCall,
+    { request, target }: Pick<HttpCall, 'request' | 'target'>,
     clusters: ServedClusters,
     operation?: Operation,
   ): Promise<readonly ServedCluster[]> {

@@ -11,6 +11,7 @@ import type { Result } from '../../lib/result';
 import type { ClusterApi } from '../api/cluster-api';
 import type { StartFailure } from '../failure';
 import type { FileCalls } from '../files/file-calls';
+import type { OtherClusters, SiteCall } from '../handovers/other-sites';
 import type { Metric } from '../metrics/metrics';
 import type { LockedFolder } from '../state/state-folder';
 import type { Terminal } from '../terminal';
@@ -29,6 +30,8 @@ export interface ClusterCalls extends FileCalls {
   readonly webhookStatus: () => WebhookStatus | null;
   readonly testWebhook: (person: Person) => Promise<void>;
   readonly auditWall: (person: Person, change: AuditedWallChange) => void;
+  /** For a handover in another cluster. `null`: this one is not connected, or is read-only. */
+  readonly site: (call: SiteCall) => Promise<unknown>;
 }
 
 export interface ServiceCalls extends Terminal {
@@ -40,6 +43,8 @@ export interface ServiceCalls extends Terminal {
   readonly requireLock: LockedFolder['requireLock'];
   readonly diskFault: LockedFolder['fault'];
   readonly noteDiskFault: LockedFolder['noteFault'];
+  readonly otherClustersOf: OtherClusters['allowedTo'];
+  readonly callOtherCluster: OtherClusters['call'];
 }
 
 /** The calls as the other side makes them: each returns a promise. */

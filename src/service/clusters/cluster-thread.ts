@@ -46,7 +46,8 @@ export function runClusterThread(port: MessagePort, setup: ThreadSetup): void {
     setInterval(() => void service.diskFault().then((cause) => (shared = cause)), diskCheck);
     const state = { path, fault: () => disk.fault ?? shared };
     const { cluster: own, webhook } = readAgain(setup);
-    const cluster = await openCluster(own, { state, label, build, webhook, contentTotal, terminal });
+    const others = { allowedTo: service.otherClustersOf, call: service.callOtherCluster };
+    const cluster = await openCluster(own, { state, label, build, webhook, contentTotal, terminal, others });
     process.on('uncaughtException', cluster.holder.fault);
     process.on('unhandledRejection', cluster.holder.fault);
     return { ...cluster, stop: () => cluster.stop().then(() => disk.close()) };

@@ -17,6 +17,8 @@ import { Downloads } from '../files/downloads';
 import type { ServiceFiles } from '../files/file-calls';
 import { ContentLedger, type ContentTotal } from '../guard/content-ledger';
 import { TenantGuard } from '../guard/tenant-guard';
+import { noOtherClusters, type OtherClusters } from '../handovers/other-sites';
+import { ServedHandovers } from '../handovers/served-handovers';
 import { knownServers } from '../known-servers';
 import { withActionLog } from '../log/action-log';
 import { logCluster } from '../log/cluster-log';
@@ -41,6 +43,8 @@ export interface ClusterDeps {
   readonly contentTotal: ContentTotal;
   readonly webhook: WebhookSetup | null;
   readonly terminal: Terminal;
+  /** Omitted: the service has no other cluster. */
+  readonly others?: OtherClusters;
 }
 
 export interface OpenCluster extends ClusterTag {
@@ -93,6 +97,7 @@ export async function openCluster(setup: ClusterSetup, deps: ClusterDeps): Promi
     contentBudget: new ContentLedger(deps.contentTotal, terminal),
     // The default is a tenth of the memory that the model of 10,000 streams takes.
     maxRecordingBytes: 1024 * 1024,
+    openHandovers: (context) => new ServedHandovers(context, deps.others ?? noOtherClusters),
     keys: null,
     locks: null,
     commands: () => Promise.resolve(createCommands),

@@ -38,6 +38,7 @@ export async function openClusters(
     (what) => terminal.warn(`Internal error: ${what}`),
   );
   const fault = (error: unknown) => faults.report(error);
+  const sibling = (id: string): ServedCluster | undefined => all.find(({ served }) => served.id === id)?.served;
   const all = clusters
     .toSorted((a, b) => Number(b.state.path === home) - Number(a.state.path === home))
     .map(({ setup: cluster, state }) => {
@@ -48,7 +49,7 @@ export async function openClusters(
       const run = runCluster(setup, cluster, deps);
       return {
         ...run,
-        served: new ServedCluster(run.port, { ...cluster, ...deps, labelInRoles: cluster.label, fault }),
+        served: new ServedCluster(run.port, { ...cluster, ...deps, labelInRoles: cluster.label, fault, sibling }),
       };
     });
   const [first, ...others] = all.map(({ served }) => served);

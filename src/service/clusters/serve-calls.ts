@@ -1,8 +1,11 @@
 import type { MessagePort } from 'node:worker_threads';
+import { siteOf } from '../../commands/handovers/site';
 import type { DurationMs } from '../../domain/base/time';
+import { ActionsModule } from '../../engine/modules/actions/module';
 import { ClusterApi } from '../api/cluster-api';
 import { auditRoute } from '../audit-route';
 import { fileCalls } from '../files/file-calls';
+import { answerSiteCall } from '../handovers/other-sites';
 import type { PageLine } from '../http/page-line';
 import { metricsOf } from '../metrics/metrics';
 import { linkOver, type ClusterCalls, type Remote, type ServiceCalls } from './calls';
@@ -53,5 +56,9 @@ function callsOf(cluster: OpenCluster, service: Remote<ServiceCalls>): ClusterCa
       await webhook.test(person.name);
     },
     auditWall: (person, change) => auditRoute(holder, person, 'manageWalls', change),
+    async site(call) {
+      const commands = await holder.session?.modules?.get(ActionsModule).commands();
+      return commands ? answerSiteCall(siteOf(commands.pipeline), call) : null;
+    },
   };
 }

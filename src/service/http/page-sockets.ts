@@ -67,7 +67,9 @@ export class PageSockets {
       return;
     }
     socketServer(limitsOf(person).messageBytes).handleUpgrade(request, connection, head, (socket) => {
-      const close = cluster.servePage(socket, target.searchParams.get('build'), person);
+      const reach = async () =>
+        (await this.gate.clustersOf({ request, target }, this.clusters, 'startHandover')).map(({ id }) => id);
+      const close = cluster.servePage(socket, target.searchParams.get('build'), person, reach);
       const page: OpenPage = { admission: admitted.value, cluster: cluster.id, close, isResponding: true };
       this.#pages.set(socket, page);
       socket.on('pong', () => (page.isResponding = true));

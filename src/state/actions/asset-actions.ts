@@ -27,6 +27,7 @@ export const streamActions = [
   { id: 'backup', label: 'backup:open', group: 'data', need: backsUp },
   { id: 'keep-failed', label: 'failures:keep.open', group: 'data', need: mayKeepFailures },
   { id: 'duplicate', label: 'streams:duplicate', group: 'data', need: runs('streamCreate') },
+  { id: 'convert', label: 'handovers:open.convert', group: 'data', need: asks('startHandover') },
   { id: 'purge', label: 'actions:button.streamPurge', group: 'data', need: runs('streamPurge') },
   { id: 'seal', label: 'messages:seal', group: 'final', need: runs('streamUpdate') },
   { id: 'delete', label: 'actions:button.streamDelete', group: 'final', need: runs('streamDelete') },

@@ -5,6 +5,7 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { jetstream, type ConsumerMessages, type JsMsg } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
+import type { LoginName } from '../../../scripts/cluster/accounts.mjs';
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
@@ -25,6 +26,8 @@ export interface WorkerPlace {
   readonly server: string;
   readonly stream: string;
   readonly consumer: string;
+  /** Default: `app`. */
+  readonly login?: LoginName;
 }
 
 /** An application that rejects the bodies which begin with `bad`, until it is mended. */
@@ -62,8 +65,8 @@ export async function buildGoWorker(): Promise<void> {
 const urlOf = ({ cluster, server }: Pick<WorkerPlace, 'cluster' | 'server'>) =>
   `127.0.0.1:${cluster.server(server).clientPort}`;
 
-export function connectNatsJs(cluster: Cluster, server: string) {
-  const { user, password: pass } = cluster.logins.app;
+export function connectNatsJs(cluster: Cluster, server: string, login: LoginName = 'app') {
+  const { user, password: pass } = cluster.logins[login];
   return connect({ servers: urlOf({ cluster, server }), user, pass });
 }
 
@@ -76,7 +79,7 @@ export async function startWorker({ library, style }: WorkerKind, place: WorkerP
 }
 
 function runGo(application: WorkerApplication, style: string, place: WorkerPlace): void {
-  const { user, password } = place.cluster.logins.app;
+  const { user, password } = place.cluster.logins[place.login ?? 'app'];
   const child = spawn(goProgram, [urlOf(place), place.stream, place.consumer, style], {
     env: { WORKER_USER: user, WORKER_PASSWORD: password },
     stdio: ['pipe', 'pipe', 'inherit'],
@@ -98,7 +101,7 @@ function runGo(application: WorkerApplication, style: string, place: WorkerPlace
 const replyOf = (message: object) => (message as { readonly msg: { readonly reply: string } }).msg.reply;
 
 async function runNatsJs(application: WorkerApplication, style: SharedStyle, place: WorkerPlace): Promise<void> {
-  const connection = await connectNatsJs(place.cluster, place.server);
+  const connection = await connectNatsJs(place.cluster, place.server, place.login);
   application.stop = () => connection.close();
   const { consumers } = jetstream(connection);
   const callback = (message: JsMsg) => application.handle(message.string(), replyOf(message), message);

@@ -27,6 +27,7 @@ import findingsReplicas from './en/findings-replicas';
 import findingsServers from './en/findings-servers';
 import findingsWork from './en/findings-work';
 import guard from './en/guard';
+import handovers from './en/handovers';
 import incidents from './en/incidents';
 import lag from './en/lag';
 import leaders from './en/leaders';
@@ -83,6 +84,7 @@ export const pageMessages = {
   'findings-servers': findingsServers,
   'findings-work': findingsWork,
   guard,
+  handovers,
   incidents,
   lag,
   leaders,

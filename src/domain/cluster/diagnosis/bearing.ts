@@ -127,6 +127,7 @@ const bearings: Readonly<Record<FindingCode, Bearing>> = {
   upstreamDropsSoon: 'none',
   upstreamDoubled: 'none',
   upstreamRepeated: 'none',
+  twoOrigins: 'none',
   replicasRemoved: 'none',
   streamThreshold: 'none',
   consumerStalled: 'none',

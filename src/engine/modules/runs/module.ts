@@ -131,7 +131,7 @@ function rowOf(id: string, { head, driver, closedAs }: Entry): Run {
   const { state: driven, progress } = driver.status();
   const state = closedAs ?? driven;
   const canPause = state === 'running' && driver.pause !== undefined;
-  const canCancel = state !== 'cancelling' && phaseOfRun({ state }) !== 'over';
+  const canCancel = !driver.hasOwnControls && state !== 'cancelling' && phaseOfRun({ state }) !== 'over';
   return { ...head, id, state, progress, controls: canPause ? ['pause', 'cancel'] : canCancel ? ['cancel'] : [] };
 }
 

@@ -13,6 +13,8 @@ export interface FormFrame {
   readonly problems: readonly ShownProblem[];
   /** Fields that cannot be changed, with the reason. */
   readonly locks: ReadonlyMap<string, EditRestriction>;
+  /** Leads to the conversion, for the fields that only it can change. */
+  readonly conversion?: { readonly href: string; readonly fields: readonly string[] } | undefined;
   /** Whether the user has typed anything. An untouched form shows no field errors. */
   readonly isTouched: boolean;
   /** The lowest version in the cluster; `null` if unknown. */

@@ -22,23 +22,26 @@ export interface FormFieldNotes {
   readonly isLocked: boolean;
   /** Lines below the control: help, lock reason and required version. */
   readonly lines: readonly string[];
+  readonly link: { readonly href: string; readonly label: string } | null;
 }
 
 /** `whole`: the control also covers all paths below it, as a multi-line list does. */
 export function useNotes({ path, shape, help }: FormFieldSlot, whole = false): FormFieldNotes {
   const { t } = useTranslation();
-  const { problems, locks, fields, version, isTouched } = useFormFrame();
+  const { problems, locks, fields, version, isTouched, conversion } = useFormFrame();
   const own = isTouched ? problemsAt(problems, path, whole) : [];
   const errors = own.filter(({ severity }) => severity === 'error');
   const lock = locks.get(fieldOf(path));
   const field = fields[path];
+  const link = conversion?.fields.includes(path) ? { href: conversion.href, label: t('handovers:open.convert') } : null;
   return {
     configKey: keyOfPath(fields, path),
     error: errors.length === 0 ? undefined : joinSentences(errors.map((problem) => problemText(t, problem))),
     warnings: own.filter(({ severity }) => severity === 'warning'),
     isLocked: lock !== undefined,
+    link,
     lines: [
-      ...(lock === undefined ? [] : [t(`wizard:locked.${lock}`)]),
+      ...(lock === undefined ? [] : [t(link === null ? `wizard:locked.${lock}` : 'handovers:locked')]),
       ...(help === '' || lock !== undefined ? [] : [help]),
       ...(field?.irreversible === true && lock === undefined ? [t('wizard:final')] : []),
       ...(supportsRelease(version, shape.since) ? [] : [t('wizard:since', { since: shape.since })]),
@@ -65,6 +68,11 @@ export function NoteLines({ notes, read }: { readonly notes: FormFieldNotes; rea
           {line}
         </span>
       ))}
+      {notes.link && (
+        <a href={notes.link.href} className="inline-block py-1 text-accent underline">
+          {notes.link.label}
+        </a>
+      )}
     </>
   );
 }

@@ -14,6 +14,12 @@ import { streamFormTexts } from './stream-form-text';
 import { StreamReview } from './stream-review';
 import { upstreamSuggestions } from './upstream-suggestions';
 import type { KnownContext } from './use-stream-context';
+import { streamActionHref } from '../../../state/actions/asset-actions';
+import { useMay } from '../../../state/sign-in/use-person';
+import { useClusterKey } from '../../../state/use-page-search';
+
+/** An update cannot change these, or not to every value. */
+const convertible = ['name', 'storage', 'retention'];
 
 interface StreamWizardProps extends WizardScreenProps {
   readonly account: AccountId;
@@ -44,6 +50,14 @@ export function StreamWizard(props: StreamWizardProps) {
     () => locksOf(streamFields, edited?.config ?? null, context.version),
     [edited, context.version],
   );
+  const cluster = useClusterKey();
+  const conversion =
+    useMay('startHandover') && edited
+      ? {
+          href: streamActionHref(cluster, { domain, account, name: streamName(edited.config.name) }, 'convert'),
+          fields: convertible,
+        }
+      : undefined;
   const review = (
     <StreamReview
       config={config}
@@ -65,6 +79,7 @@ export function StreamWizard(props: StreamWizardProps) {
         texts,
         problems,
         locks,
+        conversion,
         version: context.version,
         filledIn: { duplicateWindow: effectiveIn(context, plain).duplicateWindow },
         suggestions: (path) => upstreamSuggestions(path, config, context),

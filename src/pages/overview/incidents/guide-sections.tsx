@@ -7,6 +7,7 @@ import { describeFinding, guideSteps } from '../../../text/findings/finding-text
 import { joinSentences } from '../../../text/locale';
 import { useTranslation } from '../../../ui/translate';
 import { describeCause } from '../../../widgets/findings/cause-text';
+import { FailoverOffer } from './failover-offer';
 import { ImpactList } from './impact-list';
 import { LossList } from './loss-list';
 import { RecoveryList } from './recovery-list';
@@ -26,7 +27,7 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
   const { t } = useTranslation();
   const shown = consequence ?? leadFinding(incident);
   const others = consequence ? [] : incident.findings.filter((one) => one !== shown);
-  const { HoldUp } = useFlows();
+  const { HoldUp, HandoverButton } = useFlows();
   const [subject] = shown.subjects;
   const isOpen = shown.phase === 'open';
   const isProviders = useIsProviders(incident);
@@ -43,6 +44,7 @@ export function GuideSections({ incident, consequence, isLive }: GuideSectionsPr
         <>
           {isLive && HoldUp !== undefined && subject.kind === 'consumer' && <HoldUp consumer={subject.consumer} />}
           <StepList steps={guideSteps(t, shown)} />
+          {isLive && HandoverButton !== undefined && <FailoverOffer incident={incident} />}
           <Section title={t('incidents:guide.avoid')}>
             {[...new Set(warned.map((one) => describeFinding(t, one).avoid))].map((avoid) => (
               <p key={avoid} className="flex gap-2">

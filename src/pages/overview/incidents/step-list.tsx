@@ -77,7 +77,7 @@ function Aids({ aids, host }: { readonly aids: readonly StepAid[]; readonly host
 function Control({ aid, isNamed }: { readonly aid: StepAid; readonly isNamed: boolean }) {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { CommandButton, VerifyButton, ReplaceLink } = useFlows();
+  const { CommandButton, VerifyButton, HandoverButton, ReplaceLink } = useFlows();
   if (aid.kind === 'screen')
     return (
       <a href={paths[aid.screen](cluster)} className={link}>
@@ -104,6 +104,7 @@ function Control({ aid, isNamed }: { readonly aid: StepAid; readonly isNamed: bo
     );
   if (aid.kind === 'replace') return ReplaceLink && <ReplaceLink server={targetText(aid.target)} />;
   if (aid.kind === 'verify') return VerifyButton && <VerifyButton streams={[aid.stream]} />;
+  if (aid.kind === 'comeBack') return HandoverButton && <HandoverButton task={aid} />;
   if (aid.kind === 'rebuild') return CommandButton && <RebuildButton stream={aid.stream} isNamed={isNamed} />;
   if (aid.kind !== 'repair' || CommandButton === undefined) return null;
   const { command } = aid;

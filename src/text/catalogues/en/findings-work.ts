@@ -168,6 +168,16 @@ export default {
       'Read the messages that {{name}} stored at these times. The header Nats-Stream-Source has the sequence in the upstream, which goes back where the source began again.\nFor each message that seems repeated, find its earlier copy and compare the two. Delete the later one only if they are equal and consumers have not processed it yet.\nTo have the server drop such messages, publish with a Nats-Msg-Id, and give {{name}} a duplicate_window that is longer than an outage.',
     avoid: 'Do not create the source or the stream again: it would copy everything that the upstream still has.',
   },
+  twoOrigins: {
+    title_one: '{{subject}} and its old origin both take writes',
+    title_other: '{{subject}} and their old origins both take writes',
+    evidence:
+      '{{name}} took over from {{origin}} in a failover. That stream is back, and still listens on {{subjects}}.',
+    risk: 'A message may be stored in both streams and processed twice, or be stored only in the old origin, where the consumers of {{name}} never see it.',
+    steps:
+      'Close the old origin to publishers, and recover the messages that only it holds. Conclave can do both, and can make it a mirror again.\nMove the applications that still use the old origin to {{name}}.',
+    avoid: 'Do not delete or purge the old origin before its messages are recovered.',
+  },
   streamLagging: {
     title_one: '{{subject}} is lagging behind an upstream',
     title_other: '{{subject}} are lagging behind an upstream',

@@ -12,6 +12,9 @@ export default {
     download: 'Download from {{name}}',
     backup: 'Back up {{name}}',
     restore: 'Restore {{name}}',
+    convert: 'Convert {{name}}',
+    failOver: 'Fail over to {{name}}',
+    comeBack: 'Bring back the old origin of {{name}}',
   },
   state: {
     running: 'Running',

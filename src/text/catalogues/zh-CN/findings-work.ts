@@ -143,6 +143,14 @@ export default {
       '读取 {{name}} 在这些时间存储的消息。消息头 Nats-Stream-Source 含有上游中的序列号，它在源重新开始的位置会回退。\n对于每条看似重复的消息，请找到它较早的副本并比较两者。只有两者相同且消费者尚未处理时，才删除较晚的那条。\n若要让服务器丢弃此类消息，请在发布时带上 Nats-Msg-Id，并为 {{name}} 设置长于中断时间的 duplicate_window。',
     avoid: '不要重新创建该源或该流：它会复制上游仍保留的全部消息。',
   },
+  twoOrigins: {
+    title_other: '{{subject}} 与其原先的源头流都在接受写入',
+    evidence: '{{name}} 在一次故障转移中接替了 {{origin}}。该流已恢复，并且仍在监听 {{subjects}}。',
+    risk: '一条消息可能同时存入两个流并被处理两次，也可能只存入原先的源头流，而 {{name}} 的消费者永远收不到它。',
+    steps:
+      '对发布者关闭原先的源头流，并找回只有它保存的消息。Conclave 可以完成这两步，还可以让它重新成为镜像。\n把仍在使用原先源头流的应用迁到 {{name}}。',
+    avoid: '在找回消息之前，不要删除或清除原先的源头流。',
+  },
   streamLagging: {
     title_other: '{{subject}} 滞后于某个上游',
     evidence: '{{name}} 没有追上 {{upstream}}，滞后 {{lag}} 条消息。',

@@ -12,6 +12,9 @@ export default {
     download: '从 {{name}} 下载',
     backup: '备份 {{name}}',
     restore: '恢复 {{name}}',
+    convert: '转换 {{name}}',
+    failOver: '故障转移到 {{name}}',
+    comeBack: '接回 {{name}} 原先的源头流',
   },
   state: {
     running: '运行中',

@@ -18,6 +18,8 @@ export type StepAid =
   | { readonly kind: 'rebuild'; readonly stream: StreamKey }
   /** A button that opens the verification of a stream's replicas. */
   | { readonly kind: 'verify'; readonly stream: StreamKey }
+  /** A button that opens the return of the origin from which this stream has taken over. */
+  | { readonly kind: 'comeBack'; readonly stream: StreamKey }
   /** A link to the replacement of a server that is down. */
   | { readonly kind: 'replace'; readonly target: PeerTarget }
   | { readonly kind: 'screen'; readonly screen: GuideScreen }

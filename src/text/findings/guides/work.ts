@@ -44,6 +44,7 @@ export const workGuides: Guides<(typeof workCodes)[number]> = {
   upstreamDropsSoon: () => [screens('flows')],
   upstreamDoubled: onItsPage,
   upstreamRepeated: onItsPage,
+  twoOrigins: (finding) => [subjectStreams(finding).map((stream) => ({ kind: 'comeBack', stream }))],
   streamLagging: () => [screens('topology')],
   consumerUnbound: () => [screens('clients')],
   consumerNoPulls: () => [screens('clients')],

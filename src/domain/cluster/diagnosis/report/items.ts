@@ -205,6 +205,7 @@ export const readinessItems = [
       'upstreamDropsSoon',
       'upstreamDoubled',
       'upstreamRepeated',
+      'twoOrigins',
     ],
   }),
   item('consumers', {

@@ -18,6 +18,7 @@ export const workCodes = [
   'upstreamDropsSoon',
   'upstreamDoubled',
   'upstreamRepeated',
+  'twoOrigins',
   'replicasRemoved',
   'streamThreshold',
   'consumerStalled',

@@ -8,6 +8,7 @@ import { consumerThresholds, streamThresholds } from './set-thresholds';
 import { streamLimits } from './stream-limits';
 import { outOfReach } from './stream-reach';
 import { consumerCount, streamWithoutConsumer } from './stream-readers';
+import { twoOrigins } from './two-origins';
 import { upstreamLag } from './upstream-lag';
 import { upstreamDoubled, upstreamDropsSoon, upstreamRepeated, upstreamSkipped } from './upstream-loss';
 import { upstreamRecreated } from './upstream-recreated';
@@ -25,6 +26,7 @@ export function workRules(): readonly ScheduledRule[] {
     upstreamDropsSoon(),
     upstreamDoubled(),
     upstreamRepeated(),
+    twoOrigins(),
     replicasRemoved(),
     streamThresholds(),
     consumerFlow(),

@@ -1,0 +1,160 @@
+/**
+ * Recovers the messages that only a failed origin holds, and makes it a mirror.
+ *
+ * The origin's messages after the failover are looked for in the promoted stream by their content, because sequences
+ * were used twice. Those that are not found are published to it with a header that names their old sequence. That header
+ * lets a later attempt find them, so none is published twice.
+ */
+import { serverMs, type DurationMs } from '../../domain/base/time';
+import { failoverMarkIn, type FailoverMark } from '../../domain/cluster/model/failover-mark';
+import { headerValue } from '../../domain/failures/copy-headers';
+import type { SeenStream } from '../../domain/handovers/plan';
+import { keepsLatest } from '../../domain/handovers/plan-come-back';
+import { settingsIn, withFailoverMark } from '../../domain/handovers/settings';
+import type { HeaderLines } from '../../domain/publishing/publish';
+import { ownHeaders } from '../../domain/publishing/republish';
+import { err, ok } from '../../lib/result';
+import { pubAckReply } from '../../wire/ops/pub-ack';
+import type { StoredMessage } from '../../wire/ops/stored-message';
+import { refusalOf } from '../account/api-request';
+import type { PipelineDeps } from '../deps';
+import { getMessage } from '../messages/message';
+import { batchBytes, scanLeader } from '../messages/scan-forward';
+import { sequenceAt } from '../messages/sequence-at';
+import { digestsOf, endOf } from './compare';
+import { digestAsDelivered, digested } from './read-digests';
+import { done, failedRequest, type Attempt } from './site-stream';
+import { tally, type Step, type StepContext } from './step';
+
+const recoveredHeader = 'Conclave-Recovered';
+/** Each takes about 200 bytes of the service's memory. */
+const maxStranded = 500_000;
+/** Two streams that listen on one subject store a message this close together, even with a slow link (ms). */
+const sameMoment: DurationMs = 2000;
+
+/** One of the origin's messages, as the promoted stream may have it. */
+interface Sought {
+  readonly seq: number;
+  /** `null`: any time, because an id or the header of a recovery makes its content unique. */
+  readonly time: number | null;
+  readonly as: 'inBoth' | 'recovered';
+}
+
+/** The origin's first sequence that the promoted stream may lack. A crash can have made the origin reuse earlier ones. */
+export async function firstUnshared(deps: PipelineDeps, { origin, sequence, time }: FailoverMark): Attempt<number> {
+  const later = await sequenceAt(
+    deps,
+    { stream: origin, time: serverMs(Math.floor(time) + 2) },
+    new AbortController().signal,
+  );
+  if (!later.ok) return failedRequest(later.error);
+  return ok(time > 0 ? Math.min(sequence + 1, Number(later.value ?? Infinity)) : sequence + 1);
+}
+
+export const recoverMessages: Step = async (context) => {
+  const promoted = await context.to.look();
+  if (!promoted.ok) return promoted;
+  const mark = failoverMarkIn(promoted.value.settings['metadata']);
+  const first = mark === null ? err({ kind: 'edited' } as const) : await firstUnshared(context.deps, mark);
+  if (!first.ok) return first;
+  const held = await findHeld(context, first.value, promoted.value, mark?.sequence ?? 0);
+  if (!held.ok) return held;
+  const counts = { recovered: 0, inBoth: 0, superseded: 0 };
+  return eachMessage(context, first.value, async (message) => {
+    const known = held.value.get(Number(message.seq));
+    const outcome = known === undefined ? await recover(context, message, promoted.value) : ok(known);
+    if (!outcome.ok) return outcome;
+    counts[outcome.value] += 1;
+    tally(context, counts);
+    return done;
+  });
+};
+
+/** The origin's sequences whose messages the promoted stream has already. Each of its messages stands for one at most. */
+async function findHeld(context: StepContext, first: number, promoted: SeenStream, shared: number) {
+  const sought = new Map<number, Sought[]>();
+  const seek = (digest: number, one: Sought) => sought.get(digest)?.push(one) ?? sought.set(digest, [one]);
+  let count = 0;
+  const listed = await eachMessage(context, first, (message) => {
+    const { seq, time, digest } = digested(message);
+    seek(digest, { seq, time: headerValue(message, 'Nats-Msg-Id') === null ? time : null, as: 'inBoth' });
+    seek(digestAsDelivered(message.subject, recoveredHeaders(context, message), message.body), {
+      seq,
+      time: null,
+      as: 'recovered',
+    });
+    return Promise.resolve((count += 1) > maxStranded ? err({ kind: 'tooManyStranded' }) : done);
+  });
+  if (!listed.ok) return listed;
+  const held = new Map<number, Sought['as']>();
+  for (let from = Math.min(first, shared + 1); count > 0 && from <= promoted.lastSeq;) {
+    const range = { from, to: promoted.lastSeq };
+    const window = await digestsOf(context.to, promoted, range);
+    if (!window.ok) return window;
+    for (const { digest, time } of window.value) {
+      const same = sought
+        .get(digest)
+        ?.find((one) => !held.has(one.seq) && Math.abs((one.time ?? time) - time) <= sameMoment);
+      if (same) held.set(same.seq, same.as);
+    }
+    from = endOf(range, [window.value]) + 1;
+  }
+  return ok(held);
+}
+
+async function eachMessage(context: StepContext, first: number, take: (message: StoredMessage) => Attempt): Attempt {
+  const { deps, from, record, signal, report } = context;
+  for (let next = first; next <= record.lastSeq;) {
+    const request = { from: next, upTo: record.lastSeq, filter: '', maxMessages: 500, maxBytes: batchBytes };
+    const scan = await scanLeader(deps, from.place, request, signal);
+    if (!scan.ok) return failedRequest(scan.error);
+    for (const message of scan.value.messages) {
+      const taken = await take(message);
+      if (!taken.ok) return taken;
+      next = Number(message.seq) + 1;
+      report(next - first, record.lastSeq + 1 - first);
+    }
+    if (!scan.value.more) break;
+  }
+  return done;
+}
+
+function recoveredHeaders({ from }: StepContext, message: StoredMessage): HeaderLines {
+  const id = headerValue(message, 'Nats-Msg-Id');
+  return [
+    ...ownHeaders(message),
+    ...(id === null ? [] : [['Nats-Msg-Id', id] as const]),
+    [recoveredHeader, `${from.place.name} ${String(message.seq)} ${message.timeText}`],
+  ];
+}
+
+async function recover(context: StepContext, message: StoredMessage, promoted: SeenStream) {
+  const { deps, to } = context;
+  const { subject, body } = message;
+  if (keepsLatest(promoted)) {
+    const latest = await getMessage(deps, to.place, { last_by_subj: subject });
+    if (!latest.ok) return failedRequest(latest.error);
+    const isNewer = latest.value !== null && latest.value.time > message.time;
+    if (isNewer && headerValue(latest.value, recoveredHeader) === null) return ok('superseded' as const);
+  }
+  const answer = await to.site.publish(
+    to.place.account,
+    { subject, body, headers: recoveredHeaders(context, message) },
+    10_000,
+  );
+  if (!answer.ok) return failedRequest(answer.error);
+  const stored = pubAckReply.read(answer.value);
+  if (!stored.ok) return failedRequest(refusalOf(stored.error));
+  if (stored.value.stream !== to.place.name) return err({ kind: 'otherStream' } as const);
+  return ok(stored.value.duplicate ? ('inBoth' as const) : ('recovered' as const));
+}
+
+/** A stream cannot become a mirror, so the old origin has been deleted, and is created anew. */
+export const mirrorAgain: Step = async ({ from, to, record }) => {
+  const found = await from.find();
+  if (!found.ok) return found;
+  if (found.value !== null && found.value.settings['mirror'] === undefined) return err({ kind: 'nameTaken' });
+  const created = found.value === null ? await from.create(settingsIn(record.wanted)) : done;
+  const promoted = created.ok ? await to.look() : created;
+  return promoted.ok ? to.update(withFailoverMark(promoted.value.settings, null)) : promoted;
+};

@@ -1,0 +1,125 @@
+/** Compares a copy with the stream that it was made from, window by window, so that memory does not grow with its size. */
+import type { ServerName } from '../../domain/base/ids';
+import type { SeenStream } from '../../domain/handovers/plan';
+import { objectIn } from '../../domain/handovers/settings';
+import { err, ok } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
+import type { ComparedRange, DigestedMessage } from '../verification/reader';
+import { digestWindow } from './read-digests';
+import { done, failedRequest, forEach, type Attempt, type SiteStream } from './site-stream';
+import { tally, type StepContext } from './step';
+
+/** Up to so many sequences are read from the leader sooner than a consumer is created. */
+const fewSequences = 200;
+/** A follower may be a moment behind, and a message may expire a moment apart, so a difference must last. */
+const maxLooks = 5;
+
+export interface Comparison extends ComparedRange {
+  readonly original: SeenStream;
+  readonly copy: SeenStream;
+  /** Otherwise only the copy's leader is read. A work queue can only be read there. */
+  readonly withFollowers: boolean;
+}
+
+/** Reads a window of one replica, or of the leader. */
+export async function digestsOf(
+  stream: SiteStream,
+  { settings, servers }: SeenStream,
+  range: ComparedRange,
+  replica?: ServerName,
+): Attempt<readonly DigestedMessage[]> {
+  const { clock, signal, ms } = stream.patience;
+  const isFew = replica === undefined && range.to - range.from < fewSequences;
+  const maxInactivity = Number(objectIn(settings['consumer_limits'])['inactive_threshold'] ?? 0) / 1e6;
+  const consumer =
+    settings['retention'] === 'limits' && !isFew ? { server: replica ?? servers[0] ?? null, maxInactivity } : null;
+  const until = clock.now() + ms;
+  while (!signal.aborted) {
+    const read = await stream.site.digests({ place: stream.place, from: range.from, to: range.to, consumer });
+    if (read.ok) return read;
+    if (read.error.kind !== 'noResponse' || clock.now() > until) return err({ kind: 'unread' });
+    await sleep(clock, 500, signal);
+  }
+  return failedRequest({ kind: 'aborted' });
+}
+
+/** The last sequence that these windows all cover. */
+export function endOf(range: ComparedRange, windows: readonly (readonly DigestedMessage[])[]): number {
+  return Math.min(range.to, ...windows.map((one) => one[digestWindow - 1]?.seq ?? Infinity));
+}
+
+/** Proves that the copy has each message of the range, with its sequence, time, subject, headers and body. */
+export async function compare(context: StepContext, comparison: Comparison): Attempt {
+  let looks = 0;
+  for (let from = comparison.from; from <= comparison.to;) {
+    const window = await compareWindow(context, { ...comparison, from });
+    if (!window.ok) return window;
+    const { next, equal, isDifferent } = window.value;
+    looks = isDifferent ? (next === from ? looks : 0) + 1 : 0;
+    if (looks === maxLooks) return err({ kind: 'differs', sequence: next });
+    if (isDifferent) await sleep(context.deps.clock, 250 * looks * looks, context.signal);
+    from = next;
+    context.note({ verifiedTo: next - 1 });
+    tally(context, { verified: context.record.tally.verified + equal });
+    const { firstSeq, lastSeq } = comparison.original;
+    context.report(Math.max(0, next - firstSeq), lastSeq + 1 - firstSeq);
+  }
+  return done;
+}
+
+async function compareWindow({ from, to }: StepContext, comparison: Comparison) {
+  const { original, copy, withFollowers } = comparison;
+  const isEach = withFollowers && copy.servers.length > 1 && copy.settings['retention'] === 'limits';
+  // The copy is read first. What a limit has removed from it by then has been removed from the original too.
+  const copies: (readonly DigestedMessage[])[] = [];
+  for (const replica of isEach ? copy.servers : [undefined]) {
+    const read = await digestsOf(to, copy, comparison, replica);
+    if (!read.ok) return read;
+    copies.push(read.value);
+  }
+  const range = { from: comparison.from, to: endOf(comparison, copies) };
+  const originals = await digestsOf(from, original, range);
+  if (!originals.ok) return originals;
+  const equal = Math.min(...copies.map((one) => equalPrefix(originals.value, one)));
+  const different = originals.value[equal];
+  return ok({
+    equal,
+    isDifferent: different !== undefined,
+    next: different?.seq ?? endOf(range, [originals.value]) + 1,
+  });
+}
+
+/** How many of the originals, from the first on, are among the copies. Both are in the order of their sequences. */
+function equalPrefix(originals: readonly DigestedMessage[], copies: readonly DigestedMessage[]): number {
+  let at = 0;
+  const missing = originals.findIndex(({ seq, time, digest }) => {
+    while ((copies[at]?.seq ?? Infinity) < seq) at += 1;
+    const copy = copies[at];
+    // The two ways of reading round a time differently.
+    return copy?.seq !== seq || copy.digest !== digest || Math.abs(copy.time - time) > 1;
+  });
+  return missing < 0 ? originals.length : missing;
+}
+
+/** A mirror does not follow deletions and purges, so what was removed from the original meanwhile is removed here. */
+export async function removeExtras({ from, to, record }: StepContext): Attempt {
+  const [original, copy] = [await from.look(), await to.look()];
+  if (!original.ok) return original;
+  if (!copy.ok) return copy;
+  const purged = await to.purge('>', original.value.firstSeq);
+  if (!purged.ok) return purged;
+  for (let next = original.value.firstSeq; next <= record.lastSeq;) {
+    const range = { from: next, to: record.lastSeq };
+    const copies = await digestsOf(to, copy.value, range);
+    if (!copies.ok) return copies;
+    const originals = await digestsOf(from, original.value, range);
+    if (!originals.ok) return originals;
+    const end = endOf(range, [copies.value, originals.value]);
+    const kept = new Set(originals.value.map(({ seq }) => seq));
+    const extras = copies.value.filter(({ seq }) => seq <= end && !kept.has(seq));
+    const removed = await forEach(extras, ({ seq }) => to.deleteMessage(seq));
+    if (!removed.ok) return removed;
+    next = end + 1;
+  }
+  return done;
+}

@@ -1,0 +1,145 @@
+/** The steps that carry durable consumers over: pausing them, placing them on the other stream, and resuming them there. */
+import type { DurationMs } from '../../domain/base/time';
+import { jsonText } from '../../domain/config/schema/json-text';
+import type { JsonObject } from '../../domain/config/schema/write';
+import {
+  filtersOf,
+  floorOfSeen,
+  heldSettings,
+  heldUntil,
+  isDurable,
+  isHeld,
+  isResettable,
+  startingAt,
+  type KeptConsumer,
+  type SeenConsumer,
+} from '../../domain/handovers/consumers';
+import { ownSettings, settingsIn, textsIn, without } from '../../domain/handovers/settings';
+import { ok } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
+import { done, forEach, type Attempt, type SiteStream } from './site-stream';
+import { tally, type Step, type StepContext } from './step';
+
+/** For how long applications may acknowledge what they have already been given (ms). */
+const ackTime: DurationMs = 10_000;
+
+/** Pauses the consumers, lets them finish, and notes their positions. */
+export const pauseConsumers: Step = async (context) => {
+  const { clock } = context.deps;
+  const until = clock.now() + (context.record.kind === 'comeBack' ? 0 : ackTime);
+  for (;;) {
+    const isIdle = await holdConsumers(context);
+    if (!isIdle.ok) return isIdle;
+    if (isIdle.value || clock.now() >= until) return done;
+    await sleep(clock, 100, context.signal);
+  }
+};
+
+/** Notes and pauses all durable consumers. Resolves with whether they had been paused, and have nothing outstanding. */
+export async function holdConsumers({ from, record, save, note }: StepContext): Attempt<boolean> {
+  const listed = await from.consumers();
+  if (!listed.ok) return listed;
+  const durables = listed.value.filter(isDurable);
+  const known = new Map(record.consumers.map((one) => [one.name, one.settings]));
+  const consumers = durables.map((one) => ({
+    name: one.name,
+    settings: (isHeld(one) ? known.get(one.name) : undefined) ?? settingsBeforeHold(one),
+    floor: floorOfSeen(one),
+    delivered: one.delivered,
+  }));
+  const running = durables.filter((one) => !isHeld(one));
+  note({ consumers });
+  // A pause that a person has set is known only until it is replaced.
+  const saved = running.length > 0 ? await save({}) : done;
+  if (!saved.ok) return saved;
+  const paused = await forEach(running, ({ name }) => from.changeConsumer('PAUSE', name, { pause_until: heldUntil }));
+  if (!paused.ok) return paused;
+  return ok(running.length === 0 && durables.every(({ ackPending }) => ackPending === 0));
+}
+
+function settingsBeforeHold(consumer: SeenConsumer): string {
+  return jsonText(ownSettings(without(consumer.settings, isHeld(consumer) ? ['pause_until'] : [])));
+}
+
+const carriedBy = ({ record }: StepContext) => record.consumers.filter(({ name }) => !record.untouched.includes(name));
+
+/** Takes the consumers' names on a new copy, so that an application that starts meanwhile does not read it from the start. */
+export function reserveConsumers(context: StepContext): Attempt {
+  const stream = settingsIn(context.record.wanted);
+  return forEach(carriedBy(context), async ({ name, settings }) => {
+    const found = await context.to.consumer(name);
+    if (!found.ok || found.value !== null) return found.ok ? done : found;
+    return context.to.createConsumer(name, heldSettings(settingsIn(settings), stream));
+  });
+}
+
+/** Gives the stream that has taken over each consumer, paused, at the first message that it has not processed. */
+export const placeConsumers: Step = async (context) => {
+  const { record, report } = context;
+  // An application may have created a consumer since the pause.
+  const held = record.kind === 'convert' && record.legs.length === 1 ? await holdConsumers(context) : done;
+  if (!held.ok) return held;
+  const consumers = carriedBy(context);
+  let placed = 0;
+  const outcome = await forEach(consumers, (one) =>
+    place(context, one).finally(() => report((placed += 1), consumers.length)),
+  );
+  const again = ({ delivered, floor }: KeptConsumer) => Math.max(0, Math.min(delivered, record.lastSeq) - floor);
+  tally(context, { redelivered: consumers.reduce((sum, one) => sum + again(one), 0) });
+  return outcome;
+};
+
+async function place(context: StepContext, { name, settings: text, floor: reached }: KeptConsumer): Attempt {
+  const { to, record } = context;
+  const stream = settingsIn(record.wanted);
+  const settings = heldSettings(settingsIn(text), stream);
+  // A promoted mirror gives the sequences after its last to new messages, which the consumer must not skip.
+  const floor = Math.min(reached, record.lastSeq);
+  const isQueue = stream['retention'] === 'workqueue';
+  const found = await to.consumer(name);
+  if (!found.ok) return found;
+  const held = await (found.value === null
+    ? createIfUsable(context, name, settings, isQueue || floor === 0)
+    : to.changeConsumer('PAUSE', name, { pause_until: heldUntil }));
+  if (!held.ok) return held;
+  if (isQueue) return removeAcknowledged(context, settings, floor);
+  if (found.value === null ? floor === 0 && settings['deliver_policy'] === 'all' : floorOfSeen(found.value) === floor)
+    return done;
+  const reset =
+    record.canReset && isResettable(settings) && (await to.changeConsumer('RESET', name, { seq: floor + 1 }));
+  if (reset && reset.ok) return done;
+  const deleted = await to.changeConsumer('DELETE', name, null);
+  return deleted.ok ? to.createConsumer(name, startingAt(settings, floor + 1)) : deleted;
+}
+
+/** A consumer is created with its own settings if it starts at the first message, or can be reset afterwards. */
+function createIfUsable(
+  { to, record }: StepContext,
+  name: string,
+  settings: JsonObject,
+  startsAtFirst: boolean,
+): Attempt {
+  const isUsable = startsAtFirst || (record.canReset && isResettable(settings));
+  return isUsable ? to.createConsumer(name, settings) : Promise.resolve(done);
+}
+
+/** A consumer of a work queue starts at the first message, so the queue must not hold those that it has processed. */
+function removeAcknowledged({ to, record }: StepContext, consumer: JsonObject, floor: number): Attempt {
+  const wasQueue = record.kind === 'convert' && settingsIn(record.old)['retention'] === 'workqueue';
+  return forEach(wasQueue ? [] : filtersOf(consumer), (filter) => to.purge(filter, floor + 1));
+}
+
+/** Gives the stream its final settings, and lets its consumers go on. */
+export const resumeConsumers: Step = async (context) => {
+  const { to, record } = context;
+  const updated = record.kind === 'convert' ? await to.update(settingsIn(record.wanted)) : done;
+  return updated.ok ? releaseConsumers(to, carriedBy(context)) : updated;
+};
+
+/** Ends the handover's pause. A consumer that a person had paused stays so, for as long as that was meant to last. */
+export function releaseConsumers(stream: SiteStream, consumers: readonly KeptConsumer[]): Attempt {
+  return forEach(consumers, ({ name, settings }) => {
+    const [until] = textsIn(settingsIn(settings)['pause_until']);
+    return stream.changeConsumer('PAUSE', name, until === undefined ? {} : { pause_until: until });
+  });
+}

@@ -1,0 +1,199 @@
+import { failed, stopped, type OperationEnding } from '../../contract/audit-rule';
+import type { AuditedOperation } from '../../domain/actions/audit/operation';
+import type { DurationMs } from '../../domain/base/time';
+import { controlsOf, currentLeg, holdsApplications, isBeforeSwitch } from '../../domain/handovers/course';
+import type { Handover, HandoverControl, HandoverStep, HandoverTrouble } from '../../domain/handovers/handover';
+import { shownOf, type HandoverRecord } from '../../domain/handovers/record';
+import { invariant } from '../../lib/invariant';
+import { err } from '../../lib/result';
+import { openEntry, type OpenEntry } from '../audit/operation-entry';
+import { actingFor } from '../audited';
+import type { PipelineDeps } from '../deps';
+import { mirrorAgain, recoverMessages } from './come-back-steps';
+import { pauseConsumers, placeConsumers, resumeConsumers } from './consumer-steps';
+import type { Site } from './site';
+import { done, SiteStream, type Attempt } from './site-stream';
+import { copyBySnapshot } from './snapshot-step';
+import type { Step, StepContext } from './step';
+import { closeOriginal, copyByMirror, deleteOriginal, detachMirror, openCopy, verifyCopy } from './stream-steps';
+import { reopen, takeBack } from './take-back';
+
+export interface HandoverHost {
+  readonly deps: PipelineDeps;
+  readonly siteOf: (cluster: string | null) => Site;
+  /** Resolves with whether the record is on disk. */
+  readonly save: (record: HandoverRecord) => Promise<boolean>;
+  readonly onChange: () => void;
+  readonly onError: (error: unknown) => void;
+}
+
+const steps: Readonly<Record<HandoverStep['name'], Step>> = {
+  mirror: copyByMirror,
+  snapshot: copyBySnapshot,
+  verify: verifyCopy,
+  pause: pauseConsumers,
+  close: closeOriginal,
+  detach: detachMirror,
+  open: openCopy,
+  place: placeConsumers,
+  resume: resumeConsumers,
+  recover: recoverMessages,
+  delete: deleteOriginal,
+  mirrorAgain,
+};
+
+const auditKinds = { convert: 'streamConvert', failOver: 'streamFailOver', comeBack: 'originComeBack' } as const;
+
+export function auditedOf({ kind, stream, legs }: Pick<Handover, 'kind' | 'stream' | 'legs'>): AuditedOperation {
+  return { kind: auditKinds[kind], stream: kind === 'convert' ? (legs[0]?.from.stream ?? stream) : stream };
+}
+
+/** It outlasts an election, a reconnect and the restart of a server (ms). */
+const patience: DurationMs = 30_000;
+
+/** Takes one handover through its steps. */
+export class HandoverRun {
+  #record: HandoverRecord;
+  #progress: Handover['progress'] = null;
+  #step = new AbortController();
+  #isStopped = false;
+
+  constructor(
+    private readonly host: HandoverHost,
+    record: HandoverRecord,
+  ) {
+    this.#record = record;
+  }
+
+  get record(): HandoverRecord {
+    return this.#record;
+  }
+
+  get shown(): Handover {
+    return shownOf(this.#record, this.#progress);
+  }
+
+  /** Resolves once the handover is in the audit log and on disk, and goes on from there. */
+  async start(): Attempt {
+    const entry = this.#openEntry(this.#record.person);
+    const reason = await entry.refusal;
+    const saved =
+      reason === null ? await this.#save({}) : err({ kind: 'request', failure: { kind: 'notSent', reason } } as const);
+    if (saved.ok) this.#drive(entry);
+    else await entry.end({ outcome: { kind: 'aborted', reason: reason ?? 'auditNotSaved' } });
+    return saved;
+  }
+
+  /** After a restart of the service, it waits for a person, unless applications are waiting for it. */
+  restart(): void {
+    const { state, person } = this.#record;
+    if (state === 'takingBack' || (state === 'running' && holdsApplications(this.#record)))
+      this.#drive(this.#openEntry(person));
+    else if (state === 'running') this.#note({ state: 'interrupted' });
+  }
+
+  /** `false`: it does not allow this now. */
+  async control(control: HandoverControl, person: string): Promise<boolean> {
+    if (!controlsOf(this.#record).includes(control)) return false;
+    const isRunning = this.#record.state === 'running';
+    const states = { resume: 'running', takeBack: 'takingBack', abandon: 'abandoned' } as const;
+    this.#note({ state: states[control], trouble: null });
+    if (isRunning) this.#step.abort();
+    else if (control !== 'abandon') this.#drive(this.#openEntry(person));
+    await this.#save({});
+    return true;
+  }
+
+  /** Ends the work where it is, because the session ends. What is on disk lets the next one go on. */
+  stop(): void {
+    this.#isStopped = true;
+    this.#step.abort();
+  }
+
+  #drive(entry: OpenEntry): void {
+    const crash = (error: unknown) => {
+      this.host.onError(error);
+      return this.#save({ state: 'stopped', trouble: { kind: 'request', failure: { kind: 'unreadable' } } });
+    };
+    void this.#takeSteps()
+      .catch(crash)
+      .then(() => entry.end(this.#ending()));
+  }
+
+  async #takeSteps(): Promise<void> {
+    while (this.#isActive()) {
+      const { state, step } = this.#record;
+      const name = this.#record.steps[step]?.name;
+      invariant(name !== undefined, 'an unfinished handover has a next step');
+      const outcome = await this.#take(state === 'takingBack' ? takeBack : steps[name]);
+      if (this.#isStopped) return;
+      // A person has asked to take it back, which has cut this step short.
+      if (state === 'running' && this.#record.state === 'takingBack') continue;
+      const isLast = step === this.#record.steps.length - 1;
+      const next = state === 'running' ? { step: step + 1, ...(isLast && { state: 'done' as const }) } : {};
+      const saved = outcome.ok ? await this.#save(next) : outcome;
+      if (!saved.ok && this.#isActive()) await this.#halt(saved.error);
+    }
+  }
+
+  #isActive(): boolean {
+    return !this.#isStopped && (this.#record.state === 'running' || this.#record.state === 'takingBack');
+  }
+
+  /** Before the switch, applications need not wait for a person. */
+  async #halt(trouble: HandoverTrouble): Promise<void> {
+    const record = { ...this.#record, state: 'stopped' } as const;
+    if (this.#record.state === 'running' && holdsApplications(record) && isBeforeSwitch(record))
+      await this.#take(reopen);
+    if (!this.#isStopped) await this.#save({ state: 'stopped', trouble });
+  }
+
+  async #take(step: Step): Attempt {
+    this.#step = new AbortController();
+    const { deps, siteOf, onChange } = this.host;
+    const leg = this.#record.legs[currentLeg(this.#record)];
+    invariant(leg !== undefined, 'each step has a leg');
+    const { signal } = this.#step;
+    const waiting = { clock: deps.clock, signal, ms: patience };
+    const current = () => this.#record;
+    const context: StepContext = {
+      deps,
+      signal,
+      get record() {
+        return current();
+      },
+      from: new SiteStream(siteOf(leg.from.cluster), leg.from.stream, waiting),
+      to: new SiteStream(siteOf(leg.to.cluster), leg.to.stream, waiting),
+      note: (change) => void (this.#record = { ...this.#record, ...change }),
+      save: (change) => this.#save(change),
+      report: (count, of) => void (this.#progress = { done: Math.min(count, of), of }),
+    };
+    try {
+      return await step(context);
+    } finally {
+      this.#progress = null;
+      onChange();
+    }
+  }
+
+  #note(change: Partial<HandoverRecord>): void {
+    this.#record = { ...this.#record, ...change };
+    this.host.onChange();
+  }
+
+  async #save(change: Partial<HandoverRecord>): Attempt {
+    this.#note(change);
+    return !this.#isStopped && (await this.host.save(this.#record)) ? done : err({ kind: 'notSaved' });
+  }
+
+  #openEntry(person: string): OpenEntry {
+    return openEntry(actingFor(this.host.deps, person), auditedOf(this.#record));
+  }
+
+  #ending(): OperationEnding {
+    const { state, trouble, kind, tally } = this.#record;
+    const counted =
+      kind === 'failOver' ? {} : { tally: { messages: kind === 'convert' ? tally.verified : tally.recovered } };
+    return state === 'done' ? counted : { outcome: trouble === null ? stopped : failed(trouble.kind) };
+  }
+}

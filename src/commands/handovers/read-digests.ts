@@ -1,0 +1,59 @@
+import type { ServerName, StreamAddress } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import type { HeaderLines } from '../../domain/publishing/publish';
+import { err, ok } from '../../lib/result';
+import type { StoredMessage } from '../../wire/ops/stored-message';
+import type { PipelineDeps } from '../deps';
+import { batchBytes, scanLeader } from '../messages/scan-forward';
+import { consumerReader } from '../verification/consumer-reader';
+import { digestOf } from '../verification/digest';
+import { hindranceOf, type ComparedRange, type DigestedMessage, type Tried } from '../verification/reader';
+
+export interface DigestRequest extends ComparedRange {
+  readonly place: StreamAddress;
+  /** `null`: from the leader, one request for each message, which consumes nothing from a queue. */
+  readonly consumer: { readonly server: ServerName | null; readonly maxInactivity: DurationMs } | null;
+}
+
+/** The most digests that one request returns. It bounds the memory of a comparison. */
+export const digestWindow = 50_000;
+
+/** Reads the first {@link digestWindow} messages of a range. */
+export async function readDigests(deps: PipelineDeps, request: DigestRequest): Tried<readonly DigestedMessage[]> {
+  const { place, consumer, to } = request;
+  const { signal } = new AbortController();
+  const all: DigestedMessage[] = [];
+  const take = (batch: readonly DigestedMessage[]) =>
+    all.push(...batch.slice(0, digestWindow - all.length)) < digestWindow;
+  if (consumer !== null) {
+    const read = consumerReader({ deps, place, signal }, consumer.maxInactivity);
+    const outcome = await read(consumer.server, request, (batch) => Promise.resolve(take(batch)));
+    // A stream that is at its limit of consumers can still be read from its leader.
+    if (outcome.ok || outcome.error.kind !== 'consumerRefused') return outcome.ok ? ok(all) : outcome;
+  }
+  for (;;) {
+    const from = (all.at(-1)?.seq ?? request.from - 1) + 1;
+    const scan = await scanLeader(
+      deps,
+      place,
+      { from, upTo: to, filter: '', maxMessages: 2000, maxBytes: batchBytes },
+      signal,
+    );
+    if (!scan.ok) return err(hindranceOf(scan.error));
+    if (!take(scan.value.messages.map(digested)) || !scan.value.more) return ok(all);
+  }
+}
+
+export function digested({ seq, time, subject, headers, body }: StoredMessage): DigestedMessage {
+  const digest = digestAsDelivered(subject, headers.kind === 'read' ? headers.fields : [], body);
+  return { seq: Number(seq), time, bytes: body.length, digest };
+}
+
+/** The digest that a consumer's reader gives the same message. The client library groups the values of a header. */
+export function digestAsDelivered(subject: string, headers: HeaderLines, body: Uint8Array): number {
+  const names = [...new Set(headers.map(([name]) => name))];
+  const grouped = names.flatMap((name) =>
+    headers.filter(([one]) => one === name).map(([, value]) => [name, value.trim()]),
+  );
+  return digestOf(subject, grouped.join('\n'), body);
+}

@@ -1,0 +1,206 @@
+/** Asks the servers what a plan rests on. */
+import { approximate } from '../../domain/base/count';
+import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
+import { isAssetName, isSendable, isSubject } from '../../domain/base/subjects';
+import type { DurationMs } from '../../domain/base/time';
+import { isStopped, type CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
+import { failoverMarkIn } from '../../domain/cluster/model/failover-mark';
+import { jsonText } from '../../domain/config/schema/json-text';
+import { isDurable, floorOfSeen } from '../../domain/handovers/consumers';
+import type {
+  ComeBackChoices,
+  ConversionChoices,
+  FailoverChoices,
+  HandoverChoices,
+  StreamEnd,
+} from '../../domain/handovers/handover';
+import type { OriginNote } from '../../domain/handovers/origin-note';
+import { isSince, refusedPlan, type OrderedPlan } from '../../domain/handovers/plan';
+import { planComeBack } from '../../domain/handovers/plan-come-back';
+import { legsOf, planConversion, staysInAccount } from '../../domain/handovers/plan-conversion';
+import { planFailover, subjectsOf, type KnownOrigin } from '../../domain/handovers/plan-failover';
+import { settingsIn, textsIn } from '../../domain/handovers/settings';
+import { ok } from '../../lib/result';
+import { accountInfoReply } from '../../wire/account-usage';
+import { namesReply } from '../../wire/ops/handover';
+import type { PipelineDeps } from '../deps';
+import { getMessage } from '../messages/message';
+import { firstUnshared } from './come-back-steps';
+import type { Site } from './site';
+import { failedRequest, SiteStream, type Attempt } from './site-stream';
+
+export interface PlanHost {
+  readonly deps: PipelineDeps;
+  readonly siteOf: (cluster: string | null) => Site;
+  /** The links into and out of a stream. */
+  readonly linksOf: (stream: StreamKey) => readonly CopyBalance[];
+  readonly noteOf: (mirror: StreamKey) => OriginNote | undefined;
+  /** The applications of an account that receive messages. `null`: the servers do not say. */
+  readonly clientsOf: (account: AccountId) => Promise<readonly string[] | null>;
+}
+
+/** A person is waiting, so a request is repeated only briefly (ms). */
+const patience: DurationMs = 1000;
+
+export function readPlan(host: PlanHost, choices: HandoverChoices): Attempt<OrderedPlan> {
+  if (choices.kind === 'convert') return readConversion(host, choices);
+  return choices.kind === 'failOver' ? readFailover(host, choices) : readComeBack(host, choices);
+}
+
+function streamAt({ deps, siteOf }: PlanHost, { cluster, stream }: StreamEnd): SiteStream {
+  return new SiteStream(siteOf(cluster), stream, {
+    clock: deps.clock,
+    signal: new AbortController().signal,
+    ms: patience,
+  });
+}
+
+const own = (host: PlanHost, stream: StreamKey) => streamAt(host, { cluster: null, stream });
+
+function copiesOf({ linksOf }: PlanHost, stream: StreamKey): readonly string[] {
+  return linksOf(stream).flatMap((link) => (link.upstream === stream ? streamPlace(link.stream).name : []));
+}
+
+async function readConversion(host: PlanHost, choices: ConversionChoices): Attempt<OrderedPlan> {
+  const [from, to] = [own(host, choices.stream), streamAt(host, choices.to)];
+  if (!isAssetName(to.place.name) || !isSendable(to.place.name)) return ok(refusedPlan('badName'));
+  // Under traffic, a follower is reported as behind now and then.
+  const settled = await from.settled();
+  const stream = !settled.ok && settled.error.kind === 'replicasBehind' ? await from.look() : settled;
+  if (!stream.ok) return stream;
+  const { settings, lastSeq, messages } = stream.value;
+  const [first] = legsOf(choices);
+  const copy = streamAt(host, first?.to ?? choices.to);
+  const [consumers, namesake, listeners, quota, last] = await Promise.all([
+    from.consumers(),
+    copy.find(),
+    listenersOf(to, staysInAccount(choices) ? [] : textsIn(settings['subjects'])),
+    quotaOf(to, choices),
+    messages > 0 ? getMessage(host.deps, from.place, { seq: lastSeq }) : null,
+  ]);
+  if (!consumers.ok) return consumers;
+  if (!namesake.ok) return namesake;
+  if (!listeners.ok) return listeners;
+  if (!quota.ok) return quota;
+  if (last?.ok === false) return failedRequest(last.error);
+  return ok(
+    planConversion(choices, {
+      stream: stream.value,
+      consumers: consumers.value,
+      isLastDeleted: last?.value === null,
+      here: await from.site.facts(from.place),
+      there: await to.site.facts(to.place),
+      quota: quota.value,
+      takenNames: namesake.value === null ? [] : [copy.place.name],
+      overlapping: listeners.value,
+      copies: copiesOf(host, from.key),
+      clients: await host.clientsOf(from.place.account),
+    }),
+  );
+}
+
+/** The streams in the same account and domain that listen on any of these subjects. */
+async function listenersOf(stream: SiteStream, subjects: readonly string[]): Attempt<readonly string[]> {
+  const names = new Set<string>();
+  for (const subject of subjects.filter(isSubject)) {
+    const listed = await stream.read(['STREAM', 'NAMES'], { subject }, namesReply);
+    if (!listed.ok) return listed;
+    for (const name of listed.value) names.add(name);
+  }
+  return ok([...names]);
+}
+
+async function quotaOf(stream: SiteStream, { storage, replicas }: ConversionChoices): Attempt<number | null> {
+  const info = await stream.read(['INFO'], null, accountInfoReply);
+  if (!info.ok) return info;
+  const limits = info.value.tiers.find(({ tier }) => tier === null || tier === `R${String(replicas)}`);
+  if (limits === undefined) return ok(0);
+  const [limit, used] = storage === 'file' ? [limits.maxStorage, limits.storage] : [limits.maxMemory, limits.memory];
+  // The limit of a tier is for one replica of each stream, while its usage counts them all.
+  return ok(
+    limit === 'unlimited' ? null : approximate(limit) * (limits.tier === null ? 1 : replicas) - approximate(used),
+  );
+}
+
+async function readFailover(host: PlanHost, choices: FailoverChoices): Attempt<OrderedPlan> {
+  const stream = own(host, choices.stream);
+  const link = host.linksOf(stream.key).find((one) => one.stream === stream.key);
+  const note = host.noteOf(stream.key);
+  const key = link?.upstream ?? note?.origin;
+  const reached = key === undefined || link?.outOfView === 'upstream' ? null : await reachOrigin(own(host, key));
+  const remembered = note && { ...note, stream: note.origin, settings: settingsIn(note.settings) };
+  const origin = reached ?? remembered ?? null;
+  const [mirror, consumers, listeners] = await Promise.all([
+    stream.look(),
+    stream.consumers(),
+    listenersOf(stream, subjectsOf(choices, origin)),
+  ]);
+  if (!mirror.ok) return mirror;
+  if (!consumers.ok) return consumers;
+  if (!listeners.ok) return listeners;
+  const nameThere = origin && streamPlace(origin.stream);
+  const isBeside = nameThere?.domain === stream.place.domain && nameThere.account === stream.place.account;
+  return ok(
+    planFailover(choices, {
+      mirror: mirror.value,
+      here: await stream.site.facts(stream.place),
+      consumers: consumers.value.map(({ name }) => name),
+      origin,
+      isCopying: link !== undefined && !isStopped(link.state),
+      overlapping: listeners.value.filter((name) => !isBeside || name !== nameThere.name),
+    }),
+  );
+}
+
+/** `null`: it does not respond to the account's user, or is too old to pause its consumers. */
+async function reachOrigin(origin: SiteStream): Promise<KnownOrigin | null> {
+  const seen = await origin.look();
+  const consumers = seen.ok ? await origin.consumers() : seen;
+  if (!seen.ok || !consumers.ok || !isSince(await origin.site.facts(origin.place), 11)) return null;
+  return {
+    stream: origin.key,
+    settings: seen.value.settings,
+    lastSeq: seen.value.lastSeq,
+    consumers: consumers.value.filter(isDurable).map((one) => ({
+      name: one.name,
+      settings: jsonText(one.settings),
+      floor: floorOfSeen(one),
+      delivered: one.delivered,
+    })),
+    seenAt: null,
+  };
+}
+
+async function readComeBack(host: PlanHost, choices: ComeBackChoices): Attempt<OrderedPlan> {
+  const stream = own(host, choices.stream);
+  const promoted = await stream.look();
+  if (!promoted.ok) return promoted;
+  const mark = failoverMarkIn(promoted.value.settings['metadata']);
+  if (mark === null) return ok(refusedPlan('notPromoted'));
+  const old = own(host, mark.origin);
+  const origin = await old.find();
+  if (!origin.ok) return origin;
+  if (origin.value === null || origin.value.settings['mirror'] !== undefined) return ok(refusedPlan('originGone'));
+  if (!isSince(await old.site.facts(old.place), 11)) return ok(refusedPlan('tooOld'));
+  const [first, theirs, ours] = await Promise.all([
+    firstUnshared(host.deps, mark),
+    old.consumers(),
+    stream.consumers(),
+  ]);
+  if (!first.ok) return first;
+  if (!theirs.ok) return theirs;
+  if (!ours.ok) return ours;
+  const ownConsumers = theirs.value.filter(
+    (one) => isDurable(one) && !ours.value.some(({ name }) => name === one.name),
+  );
+  return ok(
+    planComeBack(choices, {
+      mark,
+      promoted: promoted.value,
+      origin: origin.value,
+      firstUnshared: first.value,
+      ownConsumers: ownConsumers.map(({ name }) => name),
+      copies: copiesOf(host, mark.origin).filter((name) => name !== stream.place.name),
+    }),
+  );
+}

@@ -1,0 +1,192 @@
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { Clock } from '../../domain/base/clock';
+import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
+import type { DurationMs } from '../../domain/base/time';
+import { jsonText } from '../../domain/config/schema/json-text';
+import type { Json, JsonObject } from '../../domain/config/schema/write';
+import type { SeenConsumer } from '../../domain/handovers/consumers';
+import type { HandoverTrouble } from '../../domain/handovers/handover';
+import type { SeenStream } from '../../domain/handovers/plan';
+import { err, ok, type Result } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
+import type { Family } from '../../wire/decoded';
+import { streamReply } from '../../wire/ops/change';
+import { seenConsumerReply, seenConsumersReply, seenStreamReply } from '../../wire/ops/handover';
+import { isRefusal, refusalOf, type errorCodes, type Queried } from '../account/api-request';
+import type { Site } from './site';
+
+export type Attempt<Value = null> = Promise<Result<Value, HandoverTrouble>>;
+
+export interface Patience {
+  readonly clock: Pick<Clock, 'now' | 'after'>;
+  readonly signal: AbortSignal;
+  /** For how long a request that fails for a passing reason is repeated. */
+  readonly ms: DurationMs;
+}
+
+export const done = ok(null);
+
+export const failedRequest = (failure: AccountQueryFailure) => err<HandoverTrouble>({ kind: 'request', failure });
+
+const passing: readonly AccountQueryFailure['kind'][] = [
+  'silent',
+  'outcomeUnknown',
+  'notLive',
+  'needsConnection',
+  'noAccess',
+];
+
+function mayPass(failure: AccountQueryFailure): boolean {
+  return passing.includes(failure.kind) || isRefusal(failure, 'unavailable') || isRefusal(failure, 'streamOffline');
+}
+
+function isRefused(trouble: HandoverTrouble, ...codes: readonly (keyof typeof errorCodes)[]): boolean {
+  return trouble.kind === 'request' && codes.some((code) => isRefusal(trouble.failure, code));
+}
+
+/** One stream's part of the JetStream API. Each change here has the same result if it is sent twice, so it is repeated. */
+export class SiteStream {
+  readonly place: StreamAddress;
+
+  constructor(
+    readonly site: Site,
+    readonly key: StreamKey,
+    readonly patience: Patience,
+  ) {
+    this.place = streamPlace(key);
+  }
+
+  /** `null`: there is no such stream. */
+  async find(): Attempt<SeenStream | null> {
+    const found = await this.#patiently(async () => {
+      const seen = await this.once(['STREAM', 'INFO', this.place.name], '', seenStreamReply);
+      return seen.ok && seen.value === null ? err({ kind: 'silent' }) : seen;
+    });
+    return !found.ok && isRefused(found.error, 'streamNotFound') ? ok(null) : found;
+  }
+
+  async look(): Attempt<SeenStream> {
+    const found = await this.find();
+    if (!found.ok) return found;
+    return found.value === null ? err({ kind: 'streamGone' }) : ok(found.value);
+  }
+
+  create(settings: JsonObject): Attempt {
+    return this.change(['STREAM', 'CREATE', this.place.name], settings);
+  }
+
+  update(settings: JsonObject): Attempt {
+    return this.change(['STREAM', 'UPDATE', this.place.name], settings);
+  }
+
+  async delete(): Attempt {
+    const deleted = await this.change(['STREAM', 'DELETE', this.place.name], null);
+    return !deleted.ok && isRefused(deleted.error, 'streamNotFound') ? done : deleted;
+  }
+
+  /** Removes the messages on these subjects below a sequence. */
+  purge(filter: string, below: number): Attempt {
+    // Servers take a sequence of 0 or 1 as none, and would then remove all.
+    if (below <= 1) return Promise.resolve(done);
+    return this.change(['STREAM', 'PURGE', this.place.name], { seq: below, ...(filter !== '>' && { filter }) });
+  }
+
+  async deleteMessage(seq: number): Attempt {
+    const deleted = await this.change(['STREAM', 'MSG', 'DELETE', this.place.name], { seq, no_erase: true });
+    return !deleted.ok && isRefused(deleted.error, 'sequenceNotFound', 'messageNotDeleted') ? done : deleted;
+  }
+
+  async consumers(): Attempt<readonly SeenConsumer[]> {
+    const listed = await this.#patiently(async () => {
+      const all: SeenConsumer[] = [];
+      for (let offset = 0; ;) {
+        const page = await this.once(['CONSUMER', 'LIST', this.place.name], jsonText({ offset }), seenConsumersReply);
+        if (!page.ok) return page;
+        if (!page.value.isWhole) return err({ kind: 'silent' } as const);
+        all.push(...page.value.consumers);
+        offset += page.value.limit;
+        if (offset >= page.value.total || page.value.limit === 0) return ok(all);
+      }
+    });
+    const isSilent = !listed.ok && listed.error.kind === 'request' && listed.error.failure.kind === 'silent';
+    return isSilent ? err({ kind: 'consumersSilent' }) : listed;
+  }
+
+  /** `null`: there is no such consumer. */
+  async consumer(name: string): Attempt<SeenConsumer | null> {
+    const found = await this.read(['CONSUMER', 'INFO', this.place.name, name], null, seenConsumerReply);
+    return !found.ok && isRefused(found.error, 'consumerNotFound') ? ok(null) : found;
+  }
+
+  createConsumer(name: string, config: JsonObject): Attempt {
+    return this.change(['CONSUMER', 'CREATE', this.place.name, name], { stream_name: this.place.name, config });
+  }
+
+  /** It counts as done if the consumer is gone. */
+  async changeConsumer(verb: 'DELETE' | 'PAUSE' | 'RESET', name: string, body: JsonObject | null): Attempt {
+    const changed = await this.change(['CONSUMER', verb, this.place.name, name], body);
+    return !changed.ok && isRefused(changed.error, 'consumerNotFound') ? done : changed;
+  }
+
+  read<Value>(tokens: readonly string[], body: Json, family: Family<Value>): Attempt<Value> {
+    return this.#patiently(() => this.once(tokens, textOf(body), family));
+  }
+
+  async change(tokens: readonly string[], body: Json): Attempt {
+    const changed = await this.#patiently(() => this.once(tokens, textOf(body), streamReply, true));
+    return changed.ok ? done : changed;
+  }
+
+  async once<Value>(tokens: readonly string[], body: string, family: Family<Value>, isChange = false): Queried<Value> {
+    const answer = await this.site.request(this.place, { tokens, body, isChange });
+    if (!answer.ok) return answer;
+    const reply = family.read(answer.value);
+    return reply.ok ? reply : err(refusalOf(reply.error));
+  }
+
+  /** Looks again and again until the stream is as wanted. It gives up when `progressOf` has stood still for too long. */
+  async until(
+    isReached: (seen: SeenStream) => boolean,
+    trouble: HandoverTrouble,
+    progressOf: (seen: SeenStream) => number = () => 0,
+  ): Attempt<SeenStream> {
+    const { clock, signal, ms } = this.patience;
+    let latest = { progress: -1, at: clock.now() };
+    for (let wait = 5; ; wait = Math.min(500, 1.5 * wait)) {
+      const seen = await this.look();
+      if (!seen.ok || isReached(seen.value)) return seen;
+      const progress = progressOf(seen.value);
+      if (progress !== latest.progress) latest = { progress, at: clock.now() };
+      else if (clock.now() - latest.at > ms) return err(trouble);
+      await sleep(clock, wait, signal);
+    }
+  }
+
+  settled(): Attempt<SeenStream> {
+    return this.until(({ isSettled }) => isSettled, { kind: 'replicasBehind' });
+  }
+
+  async #patiently<Value>(send: () => Queried<Value>): Attempt<Value> {
+    const { clock, signal, ms } = this.patience;
+    const until = clock.now() + ms;
+    while (!signal.aborted) {
+      const answer = await send();
+      if (answer.ok) return answer;
+      if (!mayPass(answer.error) || clock.now() >= until) return failedRequest(answer.error);
+      await sleep(clock, 200, signal);
+    }
+    return failedRequest({ kind: 'aborted' });
+  }
+}
+
+const textOf = (body: Json) => (body === null ? '' : jsonText(body));
+
+/** Works on so many items at a time, and starts no more after the first trouble. */
+export async function forEach<Item>(items: readonly Item[], work: (item: Item) => Attempt): Attempt {
+  const parallel = 16;
+  for (let at = 0; at < items.length; at += parallel) {
+    const failed = (await Promise.all(items.slice(at, at + parallel).map(work))).find((one) => !one.ok);
+    if (failed) return failed;
+  }
+  return done;
+}

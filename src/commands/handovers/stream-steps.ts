@@ -1,0 +1,181 @@
+/** The steps that move messages and publishers from one stream to another, in a conversion or a failover. */
+import { serverMs } from '../../domain/base/time';
+import { jsonText } from '../../domain/config/schema/json-text';
+import type { JsonObject } from '../../domain/config/schema/write';
+import { currentLeg } from '../../domain/handovers/course';
+import type { SeenStream } from '../../domain/handovers/plan';
+import { freshLeg, type HandoverRecord } from '../../domain/handovers/record';
+import {
+  closedSettings,
+  isMadeBy,
+  mirrorSettings,
+  ownSettings,
+  takesWrites,
+  withFailoverMark,
+} from '../../domain/handovers/settings';
+import { err } from '../../lib/result';
+import { streamReply } from '../../wire/ops/change';
+import { getMessage } from '../messages/message';
+import { closeStream } from './close-stream';
+import { compare, removeExtras } from './compare';
+import { holdConsumers, reserveConsumers } from './consumer-steps';
+import { deleteCopy } from './delete-copy';
+import { done, type Attempt } from './site-stream';
+import { closingToken, isLastLeg, settingsOfLeg, tally, type Step, type StepContext } from './step';
+
+/** A stream is closed once this few messages are left to compare, or after so many rounds that did not get there. */
+const smallTail = 200;
+const maxRounds = 8;
+
+export const copyByMirror: Step = async (context) => {
+  const { from, to, record } = context;
+  const found = await to.find();
+  if (!found.ok) return found;
+  if (found.value !== null && !isMadeBy(record.id, found.value.settings)) return err({ kind: 'nameTaken' });
+  if (found.value === null) {
+    context.note({ verifiedTo: 0 });
+    const created = await to.create(mirrorSettings(settingsOfLeg(record).to, { name: from.place.name }));
+    if (!created.ok) return created;
+  }
+  const reserved = currentLeg(record) > 0 ? await reserveConsumers(context) : done;
+  if (!reserved.ok) return reserved;
+  const original = await from.look();
+  if (!original.ok) return original;
+  const copy = await caughtUp(context, original.value);
+  if (copy.ok || copy.error.kind !== 'stalled' || found.value === null) return copy.ok ? done : copy;
+  // A mirror from an earlier attempt may never continue, as after its disk was full.
+  const deleted = await deleteCopy(context);
+  return deleted.ok ? copyByMirror(context) : deleted;
+};
+
+/** Waits until the copy has the last sequence that the original had. */
+async function caughtUp(
+  { deps, from, to, report }: StepContext,
+  { firstSeq, lastSeq }: SeenStream,
+): Attempt<SeenStream> {
+  const progressOf = (copy: SeenStream) => {
+    report(Math.max(0, copy.lastSeq + 1 - firstSeq), lastSeq + 1 - firstSeq);
+    return copy.lastSeq;
+  };
+  const copy = await to.until((seen) => seen.lastSeq >= lastSeq, { kind: 'stalled' }, progressOf);
+  if (copy.ok || copy.error.kind !== 'stalled') return copy;
+  const last = await getMessage(deps, from.place, { seq: lastSeq });
+  return last.ok && last.value === null ? err({ kind: 'lastDeleted' }) : copy;
+}
+
+/** Compares what has been stored since the last comparison. */
+async function compareRest(context: StepContext, original: SeenStream, withFollowers: boolean): Attempt<SeenStream> {
+  const copy = await caughtUp(context, original);
+  if (!copy.ok) return copy;
+  const from = Math.max(context.record.verifiedTo + 1, original.firstSeq, 1);
+  const compared = await compare(context, { from, to: original.lastSeq, original, copy: copy.value, withFollowers });
+  return compared.ok ? copy : compared;
+}
+
+export const verifyCopy: Step = async (context) => {
+  const [settled, original] = [await context.to.settled(), await context.from.look()];
+  if (!settled.ok) return settled;
+  if (!original.ok) return original;
+  const compared = await compareRest(context, original.value, true);
+  return compared.ok ? done : compared;
+};
+
+/** Stops the writes to the stream that gives. A mirror of it is then brought level. */
+export const closeOriginal: Step = async (context) => {
+  const { deps, from, record } = context;
+  const isMirrored = record.steps.some(({ name }) => name === 'mirror');
+  let original = await from.look();
+  for (let round = 0; isMirrored && round < maxRounds && original.ok; round += 1) {
+    if (original.value.lastSeq - context.record.verifiedTo < smallTail) break;
+    const compared = await compareRest(context, original.value, false);
+    original = compared.ok ? await from.look() : compared;
+  }
+  if (!original.ok) return original;
+  if (isEdited(record, original.value.settings)) return err({ kind: 'edited' });
+  const saved = await context.save({ closedAt: record.closedAt ?? deps.clock.now() });
+  const closed = saved.ok ? await closeStream(from, original.value, closingToken(record, 'from')) : saved;
+  if (!closed.ok) return closed;
+  context.note({ lastSeq: closed.value.lastSeq });
+  if (record.kind === 'failOver' && !record.mayStrand) {
+    const mirror = await caughtUp(context, closed.value);
+    return mirror.ok || mirror.error.kind === 'lastDeleted' ? done : mirror;
+  }
+  if (!isMirrored) return done;
+  const copy = await compareRest(context, closed.value, false);
+  if (copy.ok) context.note({ hasExtras: copy.value.messages !== closed.value.messages });
+  return copy.ok ? done : copy;
+};
+
+/** Whether somebody has changed the stream since the plan. The copy would not have that change. */
+function isEdited(record: HandoverRecord, current: JsonObject): boolean {
+  const isPlanned = record.kind === 'convert' && currentLeg(record) === 0;
+  return isPlanned && takesWrites(current) && jsonText(ownSettings(current)) !== record.old;
+}
+
+/** Makes a mirror a stream of its own that takes nothing yet, so that the sequence at which it parts from its origin is known. */
+export const detachMirror: Step = async (context) => {
+  const { from, to, record } = context;
+  const isClosedAlready = record.steps.some(({ name }) => name === 'close');
+  const { from: origin } = settingsOfLeg(record);
+  // Within one domain, servers refuse overlapping subjects. Their meta leader can close a stream that has no leader.
+  if (
+    !isClosedAlready &&
+    from.place.domain === to.place.domain &&
+    from.place.account === to.place.account &&
+    'name' in origin
+  ) {
+    const closed = jsonText(closedSettings(origin, closingToken(record, 'from')));
+    await from.once(['STREAM', 'UPDATE', from.place.name], closed, streamReply, true);
+  }
+  const mirror = await to.look();
+  const closed = mirror.ok ? await closeStream(to, mirror.value, closingToken(record, 'to')) : mirror;
+  if (closed.ok) context.note({ lastSeq: closed.value.lastSeq });
+  return closed.ok ? done : closed;
+};
+
+/** The switch: from here on, publishers write to the stream that takes over. */
+export const openCopy: Step = async (context) => {
+  const { deps, from, to, record } = context;
+  const [copy, isFailover] = [await to.look(), record.kind === 'failOver'];
+  if (!copy.ok) return copy;
+  if (!takesWrites(copy.value.settings)) {
+    const unchanged = isFailover ? done : await stillClosed(context);
+    if (!unchanged.ok) return unchanged;
+    const mark = { origin: from.key, sequence: record.lastSeq, time: copy.value.lastTime ?? serverMs(0) };
+    const { to: settings } = settingsOfLeg(record);
+    const opened = await to.update(isFailover ? withFailoverMark(settings, mark) : settings);
+    if (!opened.ok) return opened;
+  }
+  if (record.closedAt !== null) {
+    tally(context, { pauses: [...record.tally.pauses, deps.clock.now() - record.closedAt] });
+    context.note({ closedAt: null });
+  }
+  return record.hasExtras ? removeExtras(context) : done;
+};
+
+async function stillClosed({ from, record }: StepContext): Attempt {
+  const original = await from.look();
+  if (!original.ok) return original;
+  const { settings, lastSeq } = original.value;
+  return takesWrites(settings) || lastSeq !== record.lastSeq ? err({ kind: 'writtenAgain' }) : done;
+}
+
+/** The old data goes last, and only if it has not changed since it was compared and the other stream is whole. */
+export const deleteOriginal: Step = async (context) => {
+  const { from, to, record } = context;
+  const original = await from.find();
+  if (!original.ok) return original;
+  if (original.value !== null) {
+    const successor = await to.settled();
+    if (!successor.ok) return successor;
+    if (record.kind === 'convert' && successor.value.lastSeq < record.lastSeq) return err({ kind: 'streamGone' });
+    // An application may have created a consumer since the pause.
+    const held = isLastLeg(record) ? done : await holdConsumers(context);
+    const saved = held.ok ? await context.save({}) : held;
+    const unchanged = saved.ok ? await stillClosed(context) : saved;
+    const deleted = unchanged.ok ? await from.delete() : unchanged;
+    if (!deleted.ok) return deleted;
+  }
+  context.note(freshLeg);
+  return done;
+};

@@ -1,0 +1,71 @@
+import * as v from 'valibot';
+import {
+  comeBackStages,
+  handoverControls,
+  retentions,
+  storages,
+  type Destination,
+  type Handover,
+  type HandoverChoices,
+  type HandoverTrouble,
+  type StreamEnd,
+} from '../../domain/handovers/handover';
+import type { HandoverPlan, StartRefusal } from '../../domain/handovers/plan';
+import type { Result } from '../../lib/result';
+import { ofCluster } from '../access';
+import { byKind, list, shape, stream, text, upTo } from '../arguments/fields';
+import { failed } from '../audit-rule';
+import { operation, topic, typed } from '../declare';
+
+/** A handover creates and deletes streams, and may reach into other accounts and clusters. */
+export const handingOver = ofCluster('operator');
+
+const choices = byKind<HandoverChoices>({
+  convert: {
+    stream,
+    to: shape<StreamEnd>({ cluster: v.nullable(text), stream }),
+    storage: v.picklist(storages),
+    retention: v.picklist(retentions),
+    replicas: v.pipe(upTo(5), v.minValue(1)),
+  },
+  failOver: { stream, subjects: list(text, 1000) },
+  comeBack: { stream, until: v.picklist(comeBackStages) },
+});
+
+const controlEntries = { resume: 'handoverResume', takeBack: 'handoverTakeBack', abandon: 'handoverAbandon' } as const;
+
+/** Only the service does these. */
+export const handoversContract = {
+  /** Those that are unfinished or have ended lately. */
+  'watch:handovers': topic<Handover>(ofCluster('viewer')),
+  /** In this cluster, and in the service's others in which the person may do the same. */
+  handoverDestinations: operation({
+    access: handingOver,
+    args: v.null(),
+    value: typed<readonly Destination[]>(),
+    audit: 'readsOnly',
+  }),
+  planHandover: operation({
+    access: handingOver,
+    args: choices,
+    value: typed<Result<HandoverPlan, HandoverTrouble>>(),
+    audit: 'readsOnly',
+  }),
+  /** Responds with the handover's id. Its audit entry ends when it does. `removes`: the confirmed plan removes messages. */
+  startHandover: operation({
+    access: handingOver,
+    args: v.object({ choices, basis: text, removes: v.boolean() }),
+    value: typed<Result<string, StartRefusal>>(),
+    audit: 'actions',
+  }),
+  /** `false`: there is no such handover of that stream, or it does not allow this now. */
+  controlHandover: operation({
+    access: handingOver,
+    args: v.object({ id: text, stream, control: v.picklist(handoverControls) }),
+    value: typed<boolean>(),
+    audit: {
+      entry: ({ control, stream: about }) => ({ kind: controlEntries[control], stream: about }),
+      end: (isDone) => (isDone ? {} : { outcome: failed('notNow') }),
+    },
+  }),
+};

@@ -1,0 +1,67 @@
+/** How durable consumers are carried from one stream to another. */
+import type { JsonObject } from '../config/schema/write';
+import { textsIn, without } from './settings';
+
+/** A consumer as its leader reports it. */
+export interface SeenConsumer {
+  readonly name: string;
+  readonly settings: JsonObject;
+  readonly ackFloor: number;
+  readonly delivered: number;
+  readonly ackPending: number;
+  readonly pending: number;
+}
+
+/** What a handover remembers of a consumer. */
+export interface KeptConsumer {
+  readonly name: string;
+  /** As JSON, from before the handover paused it. */
+  readonly settings: string;
+  /** The stream sequence up to which it has nothing left to process. */
+  readonly floor: number;
+  /** The last stream sequence that it has delivered. */
+  readonly delivered: number;
+}
+
+/** The end of the pause in which a handover holds consumers. It also tells that pause from a person's. */
+export const heldUntil = '2199-01-01T00:00:00Z';
+
+/** Each consumer takes several requests, while all of them wait. */
+export const maxCarriedConsumers = 1000;
+
+export function isDurable({ settings }: Pick<SeenConsumer, 'settings'>): boolean {
+  return textsIn(settings['durable_name']).some((name) => name !== '');
+}
+
+export function isHeld({ settings }: Pick<SeenConsumer, 'settings'>): boolean {
+  return settings['pause_until'] === heldUntil;
+}
+
+export function floorOfSeen({ settings, ackFloor, delivered, ackPending }: SeenConsumer): number {
+  if (ackPending === 0) return Math.max(ackFloor, delivered);
+  // Until its first ack, a consumer that started in the middle of a stream may report a floor of 0.
+  return Math.max(ackFloor, Number(settings['opt_start_seq'] ?? 0) - 1);
+}
+
+export function filtersOf(settings: JsonObject): readonly string[] {
+  const filters = [...textsIn(settings['filter_subject']), ...textsIn(settings['filter_subjects'])];
+  const given = filters.filter((one) => one !== '');
+  return given.length === 0 ? ['>'] : given;
+}
+
+/** Whether a server can reset the consumer to another sequence, which leaves its settings as they are. */
+export function isResettable(settings: JsonObject): boolean {
+  return textsIn(settings['deliver_policy']).some((policy) => /^(all|by_start_(sequence|time))$/.test(policy));
+}
+
+/** The consumer on the stream that takes over, where it is paused at first. */
+export function heldSettings(settings: JsonObject, stream: JsonObject): JsonObject {
+  const replicas = Number(settings['num_replicas'] ?? 0);
+  // Only on a stream with Limits retention can a consumer have fewer replicas than the stream.
+  const fits = stream['retention'] === 'limits' && replicas <= Number(stream['num_replicas']);
+  return { ...settings, num_replicas: fits ? replicas : 0, pause_until: heldUntil };
+}
+
+export function startingAt(settings: JsonObject, sequence: number): JsonObject {
+  return { ...without(settings, ['opt_start_time']), deliver_policy: 'by_start_sequence', opt_start_seq: sequence };
+}

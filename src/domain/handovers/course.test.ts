@@ -1,0 +1,39 @@
+import { expect, it } from 'vitest';
+import { controlsOf, conversionSteps, failoverSteps, holdsApplications, whereabouts } from './course';
+import type { Handover } from './handover';
+
+function course(kind: Handover['kind'], steps: Handover['steps']) {
+  return steps.map(({ name }, step) => {
+    const at = { kind, steps, step, state: 'running', isReturning: false } as const;
+    return [name, whereabouts(at), holdsApplications(at) && 'holds', ...controlsOf(at)].filter(Boolean).join(' ');
+  });
+}
+
+it('a conversion that keeps its name can be taken back before each of its two switches', () => {
+  expect(course('convert', conversionSteps('mirror', 2))).toEqual([
+    'mirror inOld takeBack',
+    'verify inOld takeBack',
+    'pause inOld holds takeBack',
+    'close closed holds takeBack',
+    'open switching holds',
+    'delete switched holds',
+    'mirror inOld holds takeBack',
+    'verify inOld holds takeBack',
+    'close closed holds takeBack',
+    'open switching holds',
+    'place switched holds',
+    'resume switched holds',
+    'delete switched',
+  ]);
+});
+
+it('a failover can be taken back until the mirror stops mirroring', () => {
+  expect(course('failOver', failoverSteps(true))).toEqual([
+    'pause inOld holds takeBack',
+    'close closed holds takeBack',
+    'detach promoting holds',
+    'open promoting holds',
+    'place promoted holds',
+    'resume promoted holds',
+  ]);
+});

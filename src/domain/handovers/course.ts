@@ -1,0 +1,83 @@
+/** The order of a handover's steps, and what follows from how far it has come. */
+import type { ComeBackChoices, Handover, HandoverControl, HandoverStep } from './handover';
+
+type StepName = HandoverStep['name'];
+type Course = Pick<Handover, 'kind' | 'steps' | 'step'>;
+
+const inLeg = (leg: number, names: readonly StepName[]) => names.map((name) => ({ name, leg }));
+
+export function conversionSteps(way: 'mirror' | 'snapshot', legs: number): readonly HandoverStep[] {
+  return Array.from({ length: legs }, (_, leg) => {
+    const pause: StepName[] = leg === 0 ? ['pause'] : [];
+    const consumers: StepName[] = leg === legs - 1 ? ['place', 'resume'] : [];
+    const copy: StepName[] =
+      way === 'mirror' ? ['mirror', 'verify', ...pause, 'close'] : [...pause, 'close', 'snapshot', 'verify'];
+    return inLeg(leg, [...copy, 'open', ...consumers, 'delete']);
+  }).flat();
+}
+
+export function failoverSteps(closesOrigin: boolean): readonly HandoverStep[] {
+  const closing: StepName[] = closesOrigin ? ['pause', 'close'] : [];
+  return inLeg(0, [...closing, 'detach', 'open', 'place', 'resume']);
+}
+
+export function comeBackSteps(until: ComeBackChoices['until']): readonly HandoverStep[] {
+  const later = { close: [], recover: ['recover'], mirror: ['recover', 'delete', 'mirrorAgain'] } as const;
+  return inLeg(0, ['close', 'pause', ...later[until]]);
+}
+
+/** The index of the leg that is under way, or of the last. */
+export function currentLeg({ steps, step }: Course): number {
+  return (steps[step] ?? steps.at(-1))?.leg ?? 0;
+}
+
+/** Whether a step of the current leg has begun. */
+export function hasReached(course: Course, name: StepName): boolean {
+  const at = course.steps.findIndex((one) => one.name === name && one.leg === currentLeg(course));
+  return at >= 0 && course.step >= at;
+}
+
+function hasPassed(course: Course, name: StepName): boolean {
+  return hasReached(course, name) && course.steps[course.step]?.name !== name;
+}
+
+/** Whether publishers or consumers are waiting for the handover to go on. */
+export function holdsApplications({ kind, steps, step }: Course): boolean {
+  if (kind === 'comeBack') return false;
+  const first = steps.findIndex(({ name }) => name !== 'mirror' && name !== 'verify');
+  return step >= first && step <= steps.findIndex(({ name }) => name === 'resume');
+}
+
+/** Whether the stream that gives can still be made the one that applications use. */
+export function isBeforeSwitch(course: Course & Pick<Handover, 'state'>): boolean {
+  if (course.kind === 'comeBack') return !hasReached(course, 'delete');
+  if (course.kind === 'failOver') return !hasReached(course, 'detach');
+  // A switch that has stopped may not have happened. Taking it back looks at the copy first.
+  return !(course.state === 'stopped' ? hasPassed : hasReached)(course, 'open');
+}
+
+export function isOver({ state }: Pick<Handover, 'state'>): boolean {
+  return state === 'done' || state === 'takenBack' || state === 'abandoned';
+}
+
+export function controlsOf(handover: Course & Pick<Handover, 'state' | 'isReturning'>): readonly HandoverControl[] {
+  if (isOver(handover) || handover.state === 'takingBack') return [];
+  const canTakeBack = handover.kind !== 'comeBack' && isBeforeSwitch(handover) && !handover.isReturning;
+  const takeBack: HandoverControl[] = canTakeBack ? ['takeBack'] : [];
+  return handover.state === 'running' ? takeBack : ['resume', ...takeBack, 'abandon'];
+}
+
+/** Where the messages are, and which of the current leg's two streams takes new ones. */
+export function whereabouts(handover: Course & Pick<Handover, 'state'>) {
+  if (handover.state === 'takenBack') return 'inOld';
+  if (handover.kind === 'comeBack') {
+    if (hasPassed(handover, 'delete')) return hasPassed(handover, 'mirrorAgain') ? 'mirrored' : 'inNew';
+    if (hasPassed(handover, 'recover')) return 'recovered';
+    return hasPassed(handover, 'close') ? 'stranded' : 'twoOrigins';
+  }
+  if (hasPassed(handover, 'delete')) return 'inNew';
+  if (hasPassed(handover, 'open')) return handover.kind === 'failOver' ? 'promoted' : 'switched';
+  if (hasReached(handover, 'detach')) return 'promoting';
+  if (hasReached(handover, 'open')) return 'switching';
+  return hasReached(handover, 'close') ? 'closed' : 'inOld';
+}

@@ -1,0 +1,51 @@
+import type { Command } from '../actions/commands/command';
+import { createConsumerAgain, createStreamAgain } from '../actions/expected/create-again';
+import { approximate } from '../base/count';
+import type { StreamKey } from '../base/ids';
+import type { LocalMs } from '../base/time';
+import type { ClusterModel } from '../cluster/model/cluster-model';
+import { floorOf } from '../cluster/model/consumer-floor';
+import { maxCarriedConsumers, type KeptConsumer } from './consumers';
+
+/** What a failover needs to know of a mirror's origin, which can no longer be asked by then. */
+export interface OriginNote {
+  readonly origin: StreamKey;
+  /** As JSON. */
+  readonly settings: string;
+  readonly lastSeq: number;
+  readonly seenAt: LocalMs;
+  readonly consumers: readonly KeptConsumer[];
+}
+
+/**
+ * The note of a stream as this model shows it. A consumer that the model lacks is kept from the earlier note, unless the
+ * model is known to have them all. `null`: the stream has no leader that responds.
+ */
+export function noteOf(origin: StreamKey, model: ClusterModel, earlier: OriginNote | undefined): OriginNote | null {
+  const stream = model.streams.get(origin);
+  if (model.link !== 'live' || !stream?.config || !stream.state || stream.group.leadership.kind !== 'led') return null;
+  const rows = model.consumersByStream.get(origin)?.rows ?? [];
+  const isWhole = stream.consumers?.complete === true && rows.length === stream.consumers.count;
+  const known = new Map(earlier?.consumers.map((one) => [one.name, one]));
+  const consumers = new Map(isWhole ? [] : known);
+  for (const row of rows) {
+    const { name, config, delivered } = row;
+    const fresh = config?.durable === true && {
+      name,
+      settings: settingsOf(createConsumerAgain(origin, name, config, null)),
+      floor: approximate(floorOf(row) ?? 0),
+      delivered: approximate(delivered.streamSeq),
+    };
+    const kept = config === null ? known.get(name) : fresh;
+    if (kept) consumers.set(name, kept);
+  }
+  return {
+    origin,
+    settings: settingsOf(createStreamAgain(origin, stream.config)),
+    lastSeq: approximate(stream.state.lastSeq),
+    seenAt: stream.asOf ?? model.now,
+    consumers: [...consumers.values()].slice(0, maxCarriedConsumers + 1),
+  };
+}
+
+const settingsOf = (creation: Command) => ('config' in creation ? creation.config : '{}');

@@ -1,0 +1,75 @@
+import { fingerprint } from '../../lib/fingerprint';
+import { streamPlace } from '../base/ids';
+import type { FailoverMark } from '../cluster/model/failover-mark';
+import { jsonText } from '../config/schema/json-text';
+import { comeBackSteps } from './course';
+import type { ComeBackChoices } from './handover';
+import {
+  remarksOf,
+  type HandoverPlan,
+  type NoteCode,
+  type ObstacleCode,
+  type OrderedPlan,
+  type SeenStream,
+} from './plan';
+import { mirrorSettings, ownSettings, takesWrites, withFailoverMark } from './settings';
+
+export interface ComeBackFacts {
+  readonly mark: FailoverMark;
+  readonly promoted: SeenStream;
+  readonly origin: SeenStream;
+  /** The first sequence of the old origin that the promoted stream may lack. */
+  readonly firstUnshared: number;
+  /** The old origin's durable consumers that the promoted stream does not have. */
+  readonly ownConsumers: readonly string[];
+  /** The old origin's other mirrors and sources. */
+  readonly copies: readonly string[];
+}
+
+export function planComeBack({ stream, until }: ComeBackChoices, facts: ComeBackFacts): OrderedPlan {
+  const { mark, promoted, origin, firstUnshared } = facts;
+  const [here, there] = [streamPlace(stream), streamPlace(mark.origin)];
+  const [recovers, mirrors] = [until !== 'close', until === 'mirror'];
+  const after = Math.min(origin.messages, Math.max(0, origin.lastSeq + 1 - firstUnshared));
+  const older = mirrors ? Math.min(origin.messages, Math.min(promoted.firstSeq, firstUnshared) - origin.firstSeq) : 0;
+  // A mirror consumes a work queue, and a mirror in another account needs imports that only its owner can set up.
+  const canMirror = here.account === there.account && promoted.settings['retention'] === 'limits';
+  const obstacles = remarksOf<ObstacleCode>([
+    ['transforms', recovers && after > 0 && promoted.settings['subject_transform'] !== undefined],
+    ['cannotMirror', mirrors && !canMirror],
+    ['isCopied', mirrors ? facts.copies : []],
+  ]);
+  const plan: HandoverPlan = {
+    basis: fingerprint(jsonText([mark.origin, mark.sequence, older > 0, facts.ownConsumers.toSorted()])),
+    legs: [{ from: { cluster: null, stream: mark.origin }, to: { cluster: null, stream } }],
+    steps: comeBackSteps(until),
+    figures: { kind: 'comeBack', after, isClosed: !takesWrites(origin.settings) },
+    consumers: 0,
+    obstacles,
+    notes: remarksOf<NoteCode>([
+      ['appended', recovers && after > 0],
+      ['sameContent', recovers && after > 0],
+      ['newerValues', recovers && after > 0 && keepsLatest(promoted)],
+      ['originDeleted', mirrors],
+      ['originConsumers', mirrors ? facts.ownConsumers : []],
+      ['olderMessages', older],
+    ]),
+    ...(older > 0 && { removes: { atLeast: 0, atMost: older } }),
+  };
+  const external = here.domain === there.domain ? {} : { external: { api: `$JS.${here.domain}.API` } };
+  const old = withFailoverMark(ownSettings(origin.settings), null);
+  const order = {
+    old: jsonText(old),
+    wanted: jsonText(mirrorSettings({ ...old, retention: 'limits' }, { name: here.name, ...external })),
+    canReset: false,
+    mayStrand: false,
+    consumers: [],
+    untouched: [],
+  };
+  return { plan, order: obstacles.length === 0 ? order : null };
+}
+
+/** In such a stream, an old message that is appended would displace a newer one of its subject. */
+export function keepsLatest({ settings }: SeenStream): boolean {
+  return Number(settings['max_msgs_per_subject'] ?? 0) > 0;
+}

@@ -1,0 +1,163 @@
+import { fingerprint } from '../../lib/fingerprint';
+import { bucketOf } from '../base/bucket-names';
+import { streamKey, streamName, streamPlace } from '../base/ids';
+import type { DurationMs } from '../base/time';
+import { jsonText } from '../config/schema/json-text';
+import { floorOfSeen, isDurable, isResettable, type SeenConsumer } from './consumers';
+import { conversionObstacles } from './conversion-obstacles';
+import { conversionSteps } from './course';
+import type { ConversionChoices, Leg, StreamEnd } from './handover';
+import {
+  isSince,
+  remarksOf,
+  type DomainFacts,
+  type HandoverPlan,
+  type NoteCode,
+  type OrderedPlan,
+  type SeenStream,
+} from './plan';
+import { convertedSettings, ownSettings } from './settings';
+
+export interface ConversionFacts {
+  readonly stream: SeenStream;
+  readonly consumers: readonly SeenConsumer[];
+  /** Its last sequence has no message, while earlier ones have. A mirror would never reach that sequence. */
+  readonly isLastDeleted: boolean;
+  readonly here: DomainFacts;
+  readonly there: DomainFacts;
+  /** The bytes that the target account may still store. `null`: it has no limit. */
+  readonly quota: number | null;
+  /** The names that the conversion needs and other streams have, and the streams there that listen on its subjects. */
+  readonly takenNames: readonly string[];
+  readonly overlapping: readonly string[];
+  /** Its mirrors and sources. */
+  readonly copies: readonly string[];
+  /** The applications that may consume from it. `null`: the servers do not say. */
+  readonly clients: readonly string[] | null;
+}
+
+/** What a plan has decided, before it is known whether anything stands in the way. */
+export interface ConversionDraft {
+  readonly choices: ConversionChoices;
+  readonly facts: ConversionFacts;
+  readonly way: 'mirror' | 'snapshot';
+  readonly room: number;
+  readonly free: number | null;
+}
+
+/** A message takes up to this much more in a file than in memory (bytes). */
+const fileOverhead = 18;
+/** What `npm run bench` holds a switch by way of a mirror to (ms). */
+const switchTime: DurationMs = 2000;
+/** A restored stream elects a leader and fills its followers, however small it is (ms). */
+const restoreTime: DurationMs = 10_000;
+/** Cautious speeds of a snapshot with its comparison, for the estimate of the pause: bytes and messages per ms. */
+const snapshotSpeed = { bytes: 10_000, messages: 2 };
+
+/** A stream cannot be renamed, so one that keeps its name and its place goes through a temporary stream. */
+export function legsOf({ stream, to }: ConversionChoices): readonly Leg[] {
+  const from: StreamEnd = { cluster: null, stream };
+  if (to.cluster !== null || to.stream !== stream) return [{ from, to }];
+  const { domain, account, name } = streamPlace(stream);
+  const temporary = { cluster: null, stream: streamKey(domain, account, streamName(`${name}_CONVERTING`)) };
+  return [
+    { from, to: temporary },
+    { from: temporary, to },
+  ];
+}
+
+export function staysInAccount({ stream, to }: ConversionChoices): boolean {
+  const [here, there] = [streamPlace(stream), streamPlace(to.stream)];
+  return to.cluster === null && here.domain === there.domain && here.account === there.account;
+}
+
+export function planConversion(choices: ConversionChoices, facts: ConversionFacts): OrderedPlan {
+  const { stream, there } = facts;
+  const old = ownSettings(stream.settings);
+  const legs = legsOf(choices);
+  const way = wayOf(choices, facts);
+  const grows = old['storage'] === 'memory' && choices.storage === 'file';
+  const room = stream.bytes + (grows ? fileOverhead * stream.messages : 0);
+  const draft: ConversionDraft = { choices, facts, way, room, free: freeOf(choices, facts) };
+  const copying = stream.bytes / snapshotSpeed.bytes + stream.messages / snapshotSpeed.messages;
+  const pause = way === 'mirror' ? switchTime : restoreTime + Math.round(copying);
+  const durables = facts.consumers.filter(isDurable);
+  const removal = removalOf(choices, facts);
+  const plan: HandoverPlan = {
+    basis: fingerprint(jsonText([way, old, durables.map(({ name }) => name).toSorted()])),
+    legs,
+    steps: conversionSteps(way, legs.length),
+    figures: { kind: 'convert', way, messages: stream.messages, pause, room, free: draft.free },
+    consumers: durables.length,
+    obstacles: conversionObstacles(draft, staysInAccount(choices)),
+    notes: notesOf(draft, legs.length),
+    ...(removal > 0 && { removes: { atLeast: 0, atMost: removal } }),
+  };
+  const order = {
+    old: jsonText(old),
+    wanted: jsonText(convertedSettings(old, choices)),
+    canReset: isSince(there, 14),
+    mayStrand: false,
+    consumers: [],
+    untouched: [],
+  };
+  return { plan, order: plan.obstacles.length === 0 ? order : null };
+}
+
+/** Mirroring an interest stream or a work queue would consume it, and a mirror cannot hold counters. */
+function wayOf(choices: ConversionChoices, { stream: { settings }, here, isLastDeleted }: ConversionFacts) {
+  const isPlain = settings['retention'] === 'limits' && settings['allow_msg_counter'] !== true;
+  return isPlain && !isLastDeleted && staysInAccount(choices) && isSince(here, 12) ? 'mirror' : 'snapshot';
+}
+
+/** The servers choose where the replicas go, so this is the room on the fullest of the emptiest ones. */
+function freeOf({ storage, replicas }: ConversionChoices, { there, quota }: ConversionFacts): number | null {
+  const onServers = there.free.map((server) => server[storage]).toSorted((a, b) => b - a)[replicas - 1];
+  const limits = [onServers, quota === null ? undefined : quota / replicas].filter((one) => one !== undefined);
+  return limits.length === 0 ? null : Math.max(0, Math.floor(Math.min(...limits)));
+}
+
+/** The most messages that the new retention removes at once, because no consumer has them still to process. */
+function removalOf({ retention }: ConversionChoices, { stream, consumers }: ConversionFacts): number {
+  const open = consumers.filter(isDurable).map(({ pending, ackPending }) => pending + ackPending);
+  const old = stream.settings['retention'];
+  if (retention === 'limits' || retention === old) return 0;
+  if (retention === 'interest') return stream.messages - Math.max(0, ...open);
+  return open.length === 0 ? 0 : stream.messages - open.reduce((sum, one) => sum + one, 0);
+}
+
+function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
+  const { stream, consumers, there, here, clients } = facts;
+  const { retention, storage, replicas } = choices;
+  const old = stream.settings;
+  const durables = consumers.filter(isDurable);
+  const name = streamPlace(choices.stream).name;
+  const hasConsumers = durables.length > 0;
+  // A snapshot that is restored at once carries its consumers, and a work queue holds nothing that they could skip.
+  const keepsPolicies = retention === 'workqueue' || (way === 'snapshot' && legs === 1);
+  const changed = durables.filter(({ settings }) => !(isSince(there, 14) && isResettable(settings)));
+  const hasFewReplicas =
+    (stream.servers.length > 0 && stream.servers.length < 3) || (replicas < 3 && there.free.length > 1);
+  return remarksOf<NoteCode>([
+    ['becomesQueue', retention === 'workqueue' && old['retention'] !== retention],
+    ['becomesInterest', retention === 'interest' && old['retention'] !== retention],
+    ['queueKeeps', retention === 'limits' && old['retention'] !== retention],
+    ['inMemory', storage === 'memory' && old['storage'] !== storage],
+    ['crashAfterUpdate', hasFewReplicas && !(isSince(here, 12) && isSince(there, 12))],
+    ['corePublishers', true],
+    ['temporaryName', legs === 2 && (hasConsumers || bucketOf(name) !== null || way === 'mirror')],
+    ['newName', streamPlace(choices.to.stream).name !== name],
+    ['newPlace', !staysInAccount(choices)],
+    ['consumersWait', durables.length],
+    ['redelivery', durables.reduce((sum, one) => sum + one.delivered - floorOfSeen(one), 0)],
+    ['policyChanges', keepsPolicies ? [] : changed.map((one) => one.name)],
+    ['ephemerals', consumers.length - durables.length],
+    ['restarts', consumers.length > 0 ? (clients ?? []) : []],
+    ['restartsUnknown', consumers.length > 0 && clients === null],
+    ['roomUnknown', free === null],
+    [
+      old['storage'] === 'memory' ? 'diskAndMemory' : 'diskUnseen',
+      storage === 'file' || (legs === 2 && old['storage'] === 'file'),
+    ],
+  ]);
+}

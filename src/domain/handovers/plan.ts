@@ -1,0 +1,186 @@
+import type { ServerName } from '../base/ids';
+import type { Removal } from '../base/removal';
+import type { DurationMs, LocalMs, ServerMs } from '../base/time';
+import type { Version } from '../base/version';
+import type { JsonObject } from '../config/schema/write';
+import type { KeptConsumer } from './consumers';
+import type { Handover, HandoverTrouble } from './handover';
+
+/** A stream as its leader reports it. */
+export interface SeenStream {
+  readonly settings: JsonObject;
+  /** All of its state, which a restore is told. */
+  readonly state: JsonObject;
+  readonly messages: number;
+  readonly bytes: number;
+  readonly firstSeq: number;
+  readonly lastSeq: number;
+  readonly lastTime: ServerMs | null;
+  /** The leader comes first. Empty on a server without clustering. */
+  readonly servers: readonly ServerName[];
+  /** It has all its replicas, and they are in sync. */
+  readonly isSettled: boolean;
+}
+
+/** The servers of one JetStream domain, as far as they respond. */
+export interface DomainFacts {
+  /** The oldest. `null`: unknown. */
+  readonly version: Version | null;
+  /** For each server, the bytes that are neither used nor reserved. Empty: unknown. */
+  readonly free: readonly { readonly file: number; readonly memory: number }[];
+}
+
+export type ObstacleCode =
+  | 'busy'
+  | 'noChange'
+  | 'editable'
+  | 'badName'
+  | 'bucketName'
+  | 'nameTaken'
+  | 'subjectsTaken'
+  | 'notAvailableThere'
+  | 'tooOld'
+  | 'needsNewer'
+  | 'targetOlder'
+  | 'copies'
+  | 'isCopied'
+  | 'sealed'
+  | 'schedules'
+  | 'counters'
+  | 'isClosed'
+  | 'unsettled'
+  | 'tooManyConsumers'
+  | 'notForQueue'
+  | 'outgrowsLimit'
+  | 'tooFewServers'
+  | 'noRoom'
+  | 'notMirror'
+  | 'mirrorTooOld'
+  | 'partialMirror'
+  | 'needsSubjects'
+  | 'badSubjects'
+  | 'notPromoted'
+  | 'originGone'
+  | 'transforms'
+  | 'cannotMirror';
+
+export type NoteCode =
+  | 'corePublishers'
+  | 'temporaryName'
+  | 'newName'
+  | 'newPlace'
+  | 'consumersWait'
+  | 'redelivery'
+  | 'ephemerals'
+  | 'policyChanges'
+  | 'restarts'
+  | 'restartsUnknown'
+  | 'roomUnknown'
+  | 'diskUnseen'
+  | 'diskAndMemory'
+  | 'becomesQueue'
+  | 'becomesInterest'
+  | 'queueKeeps'
+  | 'inMemory'
+  | 'crashAfterUpdate'
+  | 'originClosed'
+  | 'originAway'
+  | 'originUnknown'
+  | 'positionsAged'
+  | 'consumersStay'
+  | 'ownLimits'
+  | 'forgetsIds'
+  | 'clientsStay'
+  | 'appended'
+  | 'sameContent'
+  | 'newerValues'
+  | 'originDeleted'
+  | 'originConsumers'
+  | 'olderMessages';
+
+/** One sentence of a plan. */
+export interface Remark<Code> {
+  readonly code: Code;
+  /** Of messages, consumers or bytes, by its code. */
+  readonly amount: number;
+  readonly names: readonly string[];
+}
+
+/** The remarks whose condition holds. A list holds if it is not empty, and a number if it is above 0. */
+export function remarksOf<Code extends string>(
+  conditions: readonly (readonly [Code, boolean | number | readonly string[]])[],
+): readonly Remark<Code>[] {
+  return conditions.flatMap(([code, holds]) => {
+    const names = typeof holds === 'object' ? holds : [];
+    const amount = typeof holds === 'object' ? holds.length : Number(holds);
+    return amount > 0 ? [{ code, amount, names }] : [];
+  });
+}
+
+export type PlanFigures =
+  | {
+      readonly kind: 'convert';
+      readonly way: 'mirror' | 'snapshot';
+      readonly messages: number;
+      /** An estimate, for each switch. */
+      readonly pause: DurationMs;
+      /** Bytes that each replica of the copy needs beside the stream, and the least that its servers have free. */
+      readonly room: number;
+      readonly free: number | null;
+    }
+  | {
+      readonly kind: 'failOver';
+      readonly subjects: readonly string[];
+      /** Messages that only the origin will have. `most` is `null` if the origin may have stored more unseen. */
+      readonly stranded: { readonly least: number; readonly most: number | null };
+      /** When the origin was last seen, if it cannot be reached now. */
+      readonly seenAt: LocalMs | null;
+    }
+  /** `after`: at most so many messages were stored in the old origin after the last that both streams share. */
+  | { readonly kind: 'comeBack'; readonly after: number; readonly isClosed: boolean };
+
+export interface HandoverPlan extends Pick<Handover, 'legs' | 'steps'> {
+  /** The handover is started only if a fresh plan has the same. */
+  readonly basis: string;
+  /** `null`: an obstacle keeps them from being worked out. */
+  readonly figures: PlanFigures | null;
+  readonly consumers: number;
+  readonly obstacles: readonly Remark<ObstacleCode>[];
+  readonly notes: readonly Remark<NoteCode>[];
+  readonly removes?: Removal;
+}
+
+/** What a run needs besides the plan's legs and steps. It stays in the service. */
+export interface HandoverOrder {
+  /** As JSON: the settings of the stream that gives first, and those of the stream that takes last. */
+  readonly old: string;
+  readonly wanted: string;
+  /** The servers of that last stream can reset a consumer. */
+  readonly canReset: boolean;
+  /** The plan of a failover has said that messages may stay behind in the origin. */
+  readonly mayStrand: boolean;
+  /** Those that are known beforehand, because their stream cannot be asked. */
+  readonly consumers: readonly KeptConsumer[];
+  /** The names of the consumers that are left as they are. */
+  readonly untouched: readonly string[];
+}
+
+export interface OrderedPlan {
+  readonly plan: HandoverPlan;
+  /** `null` if there is an obstacle. */
+  readonly order: HandoverOrder | null;
+}
+
+export type StartRefusal = HandoverTrouble | { readonly kind: 'planChanged' };
+
+export function refusedPlan(...obstacles: readonly ObstacleCode[]): OrderedPlan {
+  const remarks = remarksOf(obstacles.map((code) => [code, true] as const));
+  return {
+    plan: { basis: '', legs: [], steps: [], figures: null, consumers: 0, obstacles: remarks, notes: [] },
+    order: null,
+  };
+}
+
+export function isSince({ version }: DomainFacts, minor: number): boolean {
+  return version !== null && (version.major > 2 || version.minor >= minor);
+}

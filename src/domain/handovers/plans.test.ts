@@ -1,0 +1,207 @@
+import { describe, expect, it } from 'vitest';
+import { accountId, domainName, serverName, streamKey, streamName } from '../base/ids';
+import { localMs, serverMs } from '../base/time';
+import { parseVersion } from '../base/version';
+import type { JsonObject } from '../config/schema/write';
+import type { SeenConsumer } from './consumers';
+import type { ConversionChoices } from './handover';
+import type { OrderedPlan, SeenStream } from './plan';
+import { planComeBack } from './plan-come-back';
+import { planConversion, type ConversionFacts } from './plan-conversion';
+import { planFailover, type FailoverFacts } from './plan-failover';
+import { settingsIn } from './settings';
+
+const keyOf = (name: string, account = 'APP', domain = '') =>
+  streamKey(domainName(domain), accountId(account), streamName(name));
+const servers = (version: string, free = 1e9) => ({
+  version: parseVersion(version),
+  free: Array.from({ length: 3 }, () => ({ file: free, memory: free })),
+});
+const stream = (settings: JsonObject, state: Partial<SeenStream> = {}): SeenStream => ({
+  settings: { name: 'S', subjects: ['s.>'], storage: 'file', retention: 'limits', num_replicas: 3, ...settings },
+  state: {},
+  messages: 100,
+  bytes: 10_000,
+  firstSeq: 1,
+  lastSeq: 100,
+  lastTime: null,
+  servers: ['n1', 'n2', 'n3'].map(serverName),
+  isSettled: true,
+  ...state,
+});
+const consumer = (name: string, settings: JsonObject = {}): SeenConsumer => ({
+  name,
+  settings: {
+    durable_name: name,
+    deliver_policy: 'all',
+    ack_policy: 'explicit',
+    filter_subject: `s.${name}`,
+    ...settings,
+  },
+  ackFloor: 60,
+  delivered: 70,
+  ackPending: 5,
+  pending: 15,
+});
+const obstaclesOf = ({ plan }: OrderedPlan) => plan.obstacles.map(({ code }) => code);
+const noteOf = ({ plan }: OrderedPlan, code: string) => plan.notes.find((one) => one.code === code);
+
+function convert(
+  choices: Partial<ConversionChoices>,
+  old: JsonObject = {},
+  facts: Partial<ConversionFacts> = {},
+  version = '2.15.3',
+) {
+  return planConversion(
+    {
+      kind: 'convert',
+      stream: keyOf('S'),
+      to: { cluster: null, stream: keyOf('S') },
+      storage: 'file',
+      retention: 'limits',
+      replicas: 3,
+      ...choices,
+    },
+    {
+      stream: stream(old),
+      consumers: [],
+      isLastDeleted: false,
+      here: servers(version),
+      there: servers(version),
+      quota: null,
+      takenNames: [],
+      overlapping: [],
+      copies: [],
+      clients: [],
+      ...facts,
+    },
+  );
+}
+
+const toMemory = { storage: 'memory' } as const;
+const elsewhere = { to: { cluster: null, stream: keyOf('S', 'OTHER') } };
+
+describe('the plan of a conversion', () => {
+  it.for([
+    ['2.12.0', toMemory, {}, 'mirror'],
+    ['2.15.0', toMemory, { retention: 'interest' }, 'snapshot'],
+    ['2.15.0', {}, { retention: 'workqueue' }, 'snapshot'],
+    ['2.15.0', toMemory, { allow_msg_counter: true }, 'snapshot'],
+    ['2.11.0', elsewhere, { retention: 'workqueue' }, 'snapshot'],
+    ['2.11.17', toMemory, {}, 'needsNewer'],
+    ['2.14.0', {}, { retention: 'workqueue' }, 'needsNewer'],
+    ['2.14.0', { ...elsewhere, ...toMemory }, {}, 'needsNewer'],
+    ['2.10.27', elsewhere, {}, 'tooOld'],
+  ] as const)('on %s, of %o from %o, is: %s', ([version, choices, old, expected]) => {
+    const planned = convert(choices, old, {}, version);
+    const { figures } = planned.plan;
+    expect(planned.order === null ? obstaclesOf(planned) : [figures?.kind === 'convert' && figures.way]).toEqual([
+      expected,
+    ]);
+  });
+
+  it.for([
+    ['noChange', {}, {}, {}],
+    ['editable', { retention: 'interest' }, {}, {}],
+    ['sealed', toMemory, { sealed: true }, {}],
+    ['schedules', toMemory, { allow_msg_schedules: true }, {}],
+    ['copies', toMemory, { sources: [] }, {}],
+    ['isCopied', toMemory, {}, { copies: ['M'] }],
+    ['isClosed', toMemory, { subjects: ['$CONCLAVE.CLOSED.x'] }, {}],
+    ['outgrowsLimit', {}, { storage: 'memory', max_bytes: 11_000 }, {}],
+    ['noRoom', toMemory, {}, { quota: 29_000 }],
+    ['noRoom', toMemory, { max_bytes: 2e9 }, {}],
+    ['tooFewServers', { ...toMemory, replicas: 5 }, {}, {}],
+    ['targetOlder', elsewhere, {}, { there: servers('2.14.0') }],
+    [
+      'notForQueue',
+      { retention: 'workqueue' },
+      {},
+      { consumers: [consumer('a'), consumer('b', { filter_subject: 's.*' })] },
+    ],
+  ] as const)('is refused with %s', ([code, choices, old, facts]) => {
+    expect(obstaclesOf(convert(choices, old, facts))).toEqual([code]);
+  });
+
+  it('keeps unknown fields and exact numbers, and drops what the new storage cannot have', () => {
+    const old = {
+      max_age: 31_536_000_000_000_001n,
+      of_tomorrow: [1],
+      compression: 's2',
+      metadata: { team: 'a', '_nats.ver': '2' },
+    };
+    const wanted = settingsIn(convert(toMemory, old).order!.wanted);
+    expect(wanted).toMatchObject({ storage: 'memory', max_age: old.max_age, of_tomorrow: [1] });
+    expect([wanted['compression'], wanted['metadata']]).toEqual([undefined, { team: 'a' }]);
+  });
+
+  it('counts what a queue drops and what is delivered again', () => {
+    const consumers = [consumer('a'), consumer('b')];
+    const toQueue = convert({ retention: 'workqueue' }, {}, { consumers });
+    expect([toQueue.plan.removes?.atMost, noteOf(toQueue, 'redelivery')?.amount]).toEqual([60, 20]);
+    expect(convert({ ...toMemory, retention: 'interest' }, {}, { consumers }).plan.removes?.atMost).toBe(80);
+    expect(convert(toMemory, {}, { consumers }).plan.removes).toBeUndefined();
+  });
+
+  it('names the consumers whose deliver policy cannot be kept', () => {
+    const consumers = [consumer('a'), consumer('b', { deliver_policy: 'new' })];
+    const named = (version: string) => noteOf(convert(toMemory, {}, { consumers }, version), 'policyChanges')?.names;
+    expect([named('2.14.0'), named('2.12.0')]).toEqual([['b'], ['a', 'b']]);
+  });
+});
+
+describe('the plan of a failover', () => {
+  const origin = {
+    stream: keyOf('S', 'APP', 'east'),
+    settings: { subjects: ['s.>'] },
+    lastSeq: 130,
+    consumers: [],
+    seenAt: null,
+  };
+  const failOver = (facts: Partial<FailoverFacts>, link: JsonObject = {}) =>
+    planFailover(
+      { kind: 'failOver', stream: keyOf('M'), subjects: [] },
+      {
+        mirror: stream({ mirror: { name: 'S', ...link } }),
+        here: servers('2.12.0'),
+        consumers: [],
+        origin,
+        isCopying: true,
+        overlapping: [],
+        ...facts,
+      },
+    );
+
+  it('promises no loss only if the origin responds and the mirror is copying', () => {
+    const stranded = [{}, { isCopying: false }, { origin: { ...origin, seenAt: localMs(1) } }].map(
+      (facts) => failOver(facts).plan.figures,
+    );
+    const open = { stranded: { least: 30, most: null } };
+    expect(stranded).toMatchObject([{ stranded: { most: 0 } }, open, open]);
+  });
+
+  it('needs the subjects of an unknown origin, and a mirror of all its messages', () => {
+    expect(obstaclesOf(failOver({ origin: null }))).toEqual(['needsSubjects']);
+    expect(obstaclesOf(failOver({}, { filter_subject: 's.a' }))).toEqual(['partialMirror']);
+  });
+});
+
+it('the return of an origin counts the old messages that go with it, and mirrors across domains', () => {
+  const mark = { origin: keyOf('S', 'APP', 'east'), sequence: 80, time: serverMs(1) };
+  const facts = {
+    mark,
+    promoted: stream({}, { firstSeq: 31 }),
+    origin: stream({}),
+    firstUnshared: 81,
+    ownConsumers: [],
+    copies: [],
+  };
+  const planned = (until: 'recover' | 'mirror') =>
+    planComeBack({ kind: 'comeBack', stream: keyOf('M', 'APP', 'west'), until }, facts);
+  expect(planned('recover').plan.removes).toBeUndefined();
+  expect(planned('mirror').plan).toMatchObject({ figures: { after: 20 }, removes: { atMost: 30 } });
+  expect(settingsIn(planned('mirror').order!.wanted)['mirror']).toEqual({
+    name: 'M',
+    external: { api: '$JS.west.API' },
+  });
+});

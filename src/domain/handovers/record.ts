@@ -1,0 +1,43 @@
+import type { LocalMs } from '../base/time';
+import type { Handover } from './handover';
+import type { HandoverOrder, HandoverPlan } from './plan';
+
+/** All that the service saves of a handover. It is written before each step, and holds no part of a message. */
+export interface HandoverRecord extends Omit<Handover, 'progress'>, HandoverOrder {
+  /** Up to this sequence, the copy of the current leg has been compared. */
+  readonly verifiedTo: number;
+  /** The last sequence of the stream that gives, once it is closed. In a failover, that of the promoted mirror. */
+  readonly lastSeq: number;
+  /** The copy has messages that were deleted from the stream after they had been mirrored. */
+  readonly hasExtras: boolean;
+  /** Since when publishers have been refused. */
+  readonly closedAt: LocalMs | null;
+}
+
+/** The part of a record that starts afresh with each leg. */
+export const freshLeg = { verifiedTo: 0, lastSeq: 0, hasExtras: false, closedAt: null } as const;
+
+export function newRecord(
+  head: Pick<Handover, 'id' | 'kind' | 'stream' | 'person' | 'startedAt'>,
+  { legs, steps }: HandoverPlan,
+  order: HandoverOrder,
+): HandoverRecord {
+  const tally = { verified: 0, pauses: [], redelivered: 0, recovered: 0, inBoth: 0, superseded: 0 };
+  return {
+    ...head,
+    ...order,
+    ...freshLeg,
+    legs,
+    steps,
+    step: 0,
+    state: 'running',
+    trouble: null,
+    isReturning: false,
+    tally,
+  };
+}
+
+export function shownOf(record: HandoverRecord, progress: Handover['progress']): Handover {
+  const { id, kind, stream, person, startedAt, legs, steps, step, state, trouble, isReturning, tally } = record;
+  return { id, kind, stream, person, startedAt, legs, steps, step, state, trouble, isReturning, tally, progress };
+}

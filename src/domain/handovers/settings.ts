@@ -1,0 +1,120 @@
+/**
+ * The configurations that a stream passes through in a handover. They are kept as the servers report them, so that
+ * fields which Conclave does not know are passed on.
+ */
+import { invariant } from '../../lib/invariant';
+import { streamPlace } from '../base/ids';
+import { failoverPrefix, metadataOfMark, type FailoverMark } from '../cluster/model/failover-mark';
+import { parseJsonText } from '../config/schema/json-text';
+import { isServerMetadata } from '../config/schema/server-metadata';
+import { isList, isObject, plain, type Json, type JsonObject } from '../config/schema/write';
+import { closedSubject, isClosed } from './closed-subject';
+import type { ConversionChoices } from './handover';
+
+/** Marks a copy as made by one handover, which may therefore delete it. */
+const ownerKey = 'conclave.handover';
+/** Lets a person open a closed stream by hand. */
+const subjectsKey = 'conclave.subjects';
+
+/** With these, a stream would store or send messages of its own accord. */
+const activeSettings = ['republish', 'subject_transform', 'subject_delete_marker_ttl'];
+/** Servers refuse these on a mirror. */
+const notOnMirrors = ['subjects', 'first_seq', 'allow_atomic', 'allow_batched', ...activeSettings];
+/** What publishers rely on. A promoted mirror takes these from its origin, and keeps its other settings. */
+const publishingSettings = ['subject_transform', 'republish', 'allow_atomic', 'allow_batched', 'no_ack'];
+
+export function settingsIn(text: string): JsonObject {
+  const parsed = parseJsonText(text);
+  const json = parsed.ok ? plain(parsed.value) : null;
+  invariant(json !== null && isObject(json), 'settings were written as an object');
+  return json;
+}
+
+export function without(settings: JsonObject, names: readonly string[]): JsonObject {
+  return Object.fromEntries(Object.entries(settings).filter(([name]) => !names.includes(name)));
+}
+
+export function textsIn(json: Json | undefined): readonly string[] {
+  return (json !== undefined && isList(json) ? json : [json]).filter((one) => typeof one === 'string');
+}
+
+export function objectIn(json: Json | undefined): JsonObject {
+  return json !== undefined && isObject(json) ? json : {};
+}
+
+function withMetadata(settings: JsonObject, added: JsonObject, isDropped = (_key: string) => false): JsonObject {
+  const kept = Object.entries(objectIn(settings['metadata'])).filter(([key]) => !isDropped(key));
+  return { ...settings, metadata: { ...Object.fromEntries(kept), ...added } };
+}
+
+/** Leaves out the metadata that servers write, and that differs between their versions. */
+export function ownSettings(settings: JsonObject): JsonObject {
+  return withMetadata(settings, {}, isServerMetadata);
+}
+
+export function convertedSettings(
+  old: JsonObject,
+  { to, storage, retention, replicas }: ConversionChoices,
+): JsonObject {
+  const dropped = [
+    'first_seq',
+    ...(to.cluster === null ? [] : ['placement']),
+    ...(storage === 'memory' ? ['compression'] : []),
+    ...(storage === 'memory' || replicas > 1 ? ['persist_mode'] : []),
+  ];
+  return { ...without(old, dropped), name: streamPlace(to.stream).name, storage, retention, num_replicas: replicas };
+}
+
+/** The temporary stream is on disk, unless the messages never were and never will be. It keeps all that it is given. */
+export function temporarySettings(old: JsonObject, wanted: JsonObject, name: string): JsonObject {
+  return { ...(old['storage'] === 'file' ? old : wanted), name, retention: 'limits' };
+}
+
+/**
+ * A copy until its consumers are in place. With Interest retention it would keep nothing, and Conclave may have to
+ * delete messages from it. A work queue cannot be made one later.
+ */
+export function provisionalSettings(wanted: JsonObject, handover: string): JsonObject {
+  const retention = wanted['retention'] === 'workqueue' ? 'workqueue' : 'limits';
+  return withMetadata({ ...wanted, retention, deny_delete: false, deny_purge: false }, { [ownerKey]: handover });
+}
+
+export function isMadeBy(handover: string, settings: JsonObject): boolean {
+  return objectIn(settings['metadata'])[ownerKey] === handover;
+}
+
+export function closedSettings(settings: JsonObject, token: string): JsonObject {
+  const closed = {
+    ...without(settings, [...activeSettings, 'mirror', 'mirror_direct']),
+    subjects: [closedSubject(token)],
+  };
+  return withMetadata(closed, { [subjectsKey]: textsIn(settings['subjects']).join(' ') });
+}
+
+/** Whether applications can publish to a stream. */
+export function takesWrites(settings: JsonObject): boolean {
+  return settings['mirror'] === undefined && !isClosed(textsIn(settings['subjects']));
+}
+
+export function mirrorSettings(settings: JsonObject, mirror: JsonObject): JsonObject {
+  return { ...without(settings, notOnMirrors), mirror };
+}
+
+export function promotedSettings(mirror: JsonObject, origin: JsonObject, subjects: readonly string[]): JsonObject {
+  const taken = Object.entries(origin).filter(([name]) => publishingSettings.includes(name));
+  // Servers refuse a duplicate window that is longer than `max_age`, and give a stream without one their default.
+  const window = Number(origin['duplicate_window'] ?? 0);
+  const fitsWindow = window > 0 && window <= (Number(mirror['max_age'] ?? 0) || Infinity);
+  return {
+    ...without(mirror, ['mirror', 'mirror_direct']),
+    ...Object.fromEntries(taken),
+    ...(fitsWindow && { duplicate_window: window }),
+    subjects,
+  };
+}
+
+/** `null` removes the mark. */
+export function withFailoverMark(settings: JsonObject, mark: FailoverMark | null): JsonObject {
+  const isOutdated = (key: string) => key.startsWith(failoverPrefix) || key === subjectsKey;
+  return withMetadata(settings, mark === null ? {} : metadataOfMark(mark), isOutdated);
+}

@@ -1,0 +1,30 @@
+import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { notAvailable, type OpHandlers } from '../../serving/op-server';
+import { noRows } from '../../session/engine-view';
+import type { EngineModule, ModuleContext, TopicReaders } from '../../session/module';
+
+/** Conversions and failovers outlast any page, so the service brings their code, and a page's engine has none of it. */
+export class HandoversModule implements EngineModule {
+  readonly topics: TopicReaders;
+  readonly operations: Partial<OpHandlers>;
+  readonly #served: EngineModule | undefined;
+
+  constructor(context: ModuleContext) {
+    this.#served = context.engine.openHandovers?.(context);
+    this.topics = this.#served?.topics ?? { handovers: () => noRows };
+    this.operations = this.#served?.operations ?? {
+      handoverDestinations: () => notAvailable,
+      planHandover: () => notAvailable,
+      startHandover: () => notAvailable,
+      controlHandover: () => notAvailable,
+    };
+  }
+
+  update(model: ClusterModel, previous: ClusterModel | null): void {
+    this.#served?.update?.(model, previous);
+  }
+
+  stop(): void {
+    this.#served?.stop?.();
+  }
+}

@@ -1,0 +1,99 @@
+import type { HandoverPlan, NoteCode, PlanFigures, Remark } from '../../domain/handovers/plan';
+import { useEndAccounts } from '../../state/handovers/use-end-names';
+import { formatBytes, formatCount, formatDuration } from '../../text/format';
+import { formatMoment } from '../../text/locale';
+import { nameList } from '../../text/name-list';
+import type { Translate } from '../../text/translator';
+import { KeyValues, type KeyValue } from '../../ui/key-values';
+import { Notice } from '../../ui/notice';
+import { useTranslation } from '../../ui/translate';
+import { namesOfLeg } from '../../widgets/handovers/handover-text';
+import { describeRemoval } from '../removal-text';
+
+const maxNames = 12;
+
+/** These tell of something that can be lost, or that breaks an application. */
+const warnings: readonly NoteCode[] = [
+  'becomesQueue',
+  'becomesInterest',
+  'inMemory',
+  'diskAndMemory',
+  'crashAfterUpdate',
+  'policyChanges',
+  'originAway',
+  'originUnknown',
+  'originConsumers',
+  'olderMessages',
+];
+
+/** What stands in a handover's way, or else what it will do. */
+export function PlanSummary({ plan }: { readonly plan: HandoverPlan }) {
+  const { t } = useTranslation();
+  const { figures, obstacles, notes, removes, legs } = plan;
+  const names = namesOfLeg(legs[0], useEndAccounts());
+  const valuesOf = ({ amount, names: listed }: Remark<string>) => ({
+    ...names,
+    amount,
+    bytes: formatBytes(amount),
+    names: nameList(t, listed, maxNames),
+  });
+  if (figures === null || obstacles.length > 0) {
+    const tone = obstacles[0]?.code === 'noChange' ? 'unknown' : 'warn';
+    return obstacles.map((one) => (
+      <Notice key={one.code} tone={tone} title={t(`handovers:obstacles.${one.code}`, valuesOf(one))} />
+    ));
+  }
+  return (
+    <section className="flex flex-col gap-3">
+      <h3 className="type-label text-text-3">{t('handovers:plan.title')}</h3>
+      <KeyValues items={itemsOf(t, plan, figures, names)} />
+      {removes && <Notice tone="warn" title={describeRemoval(t, removes)} />}
+      <ul className="flex list-disc flex-col gap-1 pl-5 marker:text-text-3 empty:hidden">
+        {notes.map((one) => (
+          <li key={one.code} data-note={one.code} className={warnings.includes(one.code) ? 'text-warn-ink' : undefined}>
+            {t(`handovers:notes.${one.code}`, valuesOf(one))}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function itemsOf(
+  t: Translate,
+  plan: HandoverPlan,
+  figures: PlanFigures,
+  names: ReturnType<typeof namesOfLeg>,
+): readonly KeyValue[] {
+  if (figures.kind === 'comeBack') {
+    return [
+      {
+        label: t('handovers:plan.origin'),
+        value: t(figures.isClosed ? 'handovers:plan.originClosed' : 'handovers:plan.originOpen', names),
+      },
+      { label: t('handovers:plan.stranded'), value: t('handovers:plan.upTo', { count: figures.after }) },
+    ];
+  }
+  if (figures.kind === 'failOver') {
+    const { stranded, subjects, seenAt } = figures;
+    const open = t(stranded.least > 0 ? 'handovers:loss.atLeast' : 'handovers:loss.unknown', { count: stranded.least });
+    return [
+      { label: t('handovers:plan.stranded'), value: stranded.most === 0 ? t('handovers:loss.none') : open },
+      ...(seenAt === null ? [] : [{ label: t('handovers:plan.seenAt'), value: formatMoment(seenAt) }]),
+      { label: t('handovers:fields.subjects'), value: nameList(t, subjects, maxNames) },
+      { label: t('handovers:plan.consumers'), value: formatCount(plan.consumers) },
+    ];
+  }
+  const { way, messages, pause, room, free } = figures;
+  const times = plan.legs.length === 1 ? 'once' : 'twice';
+  const sizes = { room: formatBytes(room), free: formatBytes(free) };
+  return [
+    { label: t('handovers:plan.way'), value: t(`handovers:plan.${way}.${times}`, names) },
+    { label: t('handovers:plan.pause'), value: t(`handovers:plan.paused.${times}`, { time: formatDuration(pause) }) },
+    {
+      label: t('handovers:plan.room'),
+      value: t(free === null ? 'handovers:plan.needs' : 'handovers:plan.needsOf', sizes),
+    },
+    { label: t('handovers:plan.kept'), value: t('handovers:plan.keeps', { count: messages }) },
+  ];
+}

@@ -1,0 +1,11 @@
+import type { StartRefusal } from '../../domain/handovers/plan';
+import type { OpError } from '../../domain/session/access/errors';
+import type { Translate } from '../../text/translator';
+import { describeQueryFailure } from '../account/failure-text';
+
+export function describeTrouble(t: Translate, trouble: StartRefusal | OpError): string {
+  if (!('kind' in trouble)) return describeQueryFailure(t, trouble);
+  if (trouble.kind === 'request') return describeQueryFailure(t, trouble.failure);
+  if (trouble.kind === 'differs') return t('handovers:troubles.differs', { sequence: String(trouble.sequence) });
+  return t(`handovers:troubles.${trouble.kind}`);
+}

@@ -1,0 +1,77 @@
+/** The two documents of the state folder that handovers use. */
+import * as v from 'valibot';
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import { handoverKinds, handoverStates, simpleTroubles, stepNames } from '../../domain/handovers/handover';
+import type { OriginNote } from '../../domain/handovers/origin-note';
+import type { HandoverRecord } from '../../domain/handovers/record';
+import type { DocumentKind } from '../../engine/storage/document-store';
+import { isRecord } from '../../lib/is-record';
+import { saved } from '../state/history-format';
+
+const { time, stream } = saved;
+const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
+const number = v.number();
+const end = v.object({ cluster: v.nullable(v.string()), stream });
+const consumers = list(v.object({ name: v.string(), settings: v.string(), floor: number, delivered: number }));
+const failure = v.custom<AccountQueryFailure>((value) => isRecord(value) && typeof value['kind'] === 'string');
+
+const record: v.GenericSchema<unknown, HandoverRecord> = v.object({
+  id: v.string(),
+  kind: v.picklist(handoverKinds),
+  stream,
+  person: v.string(),
+  startedAt: time,
+  legs: list(v.object({ from: end, to: end })),
+  steps: list(v.object({ name: v.picklist(stepNames), leg: number })),
+  step: number,
+  state: v.picklist(handoverStates),
+  trouble: v.nullable(
+    v.variant('kind', [
+      v.object({ kind: v.picklist(simpleTroubles) }),
+      v.object({ kind: v.literal('differs'), sequence: number }),
+      v.object({ kind: v.literal('request'), failure }),
+    ]),
+  ),
+  isReturning: v.boolean(),
+  tally: v.object({
+    verified: number,
+    pauses: list(number),
+    redelivered: number,
+    recovered: number,
+    inBoth: number,
+    superseded: number,
+  }),
+  old: v.string(),
+  wanted: v.string(),
+  canReset: v.boolean(),
+  mayStrand: v.boolean(),
+  consumers,
+  untouched: list(v.string()),
+  verifiedTo: number,
+  lastSeq: number,
+  hasExtras: v.boolean(),
+  closedAt: v.nullable(time),
+});
+
+const note: v.GenericSchema<unknown, OriginNote> = v.object({
+  origin: stream,
+  settings: v.string(),
+  lastSeq: number,
+  seenAt: time,
+  consumers,
+});
+
+/** The unfinished handovers. */
+export const handoversDocument: DocumentKind = { name: 'handovers', version: 1 };
+/** By mirror, what is known of its origin. */
+export const originsDocument: DocumentKind = { name: 'origins', version: 1 };
+
+export const readHandovers = (value: unknown) => readable(record, value);
+export const readOrigins = (value: unknown) => new Map(readable(v.tuple([stream, note]), value));
+
+function readable<Item>(item: v.GenericSchema<unknown, Item>, value: unknown): readonly Item[] {
+  return v.parse(v.fallback(v.array(v.unknown()), []), value).flatMap((one) => {
+    const read = v.safeParse(item, one);
+    return read.success ? [read.output] : [];
+  });
+}

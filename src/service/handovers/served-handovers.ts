@@ -1,0 +1,220 @@
+import type { PipelineDeps } from '../../commands/deps';
+import { HandoverRun, type HandoverHost } from '../../commands/handovers/handover-run';
+import { readPlan, type PlanHost } from '../../commands/handovers/read-plan';
+import { siteOf } from '../../commands/handovers/site';
+import type { Attempt } from '../../commands/handovers/site-stream';
+import type { Ops } from '../../contract/contract';
+import { keepMapIdentity } from '../../domain/base/equality';
+import { accountInKey, type AccountId } from '../../domain/base/ids';
+import { allOpenConnections, isLeafNode } from '../../domain/cluster/model/client-list';
+import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
+import { likelyPullers } from '../../domain/cluster/model/likely-workers';
+import { isBeforeSwitch, isOver } from '../../domain/handovers/course';
+import type { Destination, Handover, HandoverChoices, Leg } from '../../domain/handovers/handover';
+import { refusedPlan, type OrderedPlan } from '../../domain/handovers/plan';
+import { newRecord, type HandoverRecord } from '../../domain/handovers/record';
+import type { RunState } from '../../domain/runs/run';
+import { ActionsModule } from '../../engine/modules/actions/module';
+import { BalancesModule } from '../../engine/modules/balances/module';
+import { RunsModule } from '../../engine/modules/runs/module';
+import { UsageModule } from '../../engine/modules/usage/module';
+import { notAvailable, type OpHandler, type OpHandlers } from '../../engine/serving/op-server';
+import { noRows, type TopicRows } from '../../engine/session/engine-view';
+import type { EngineModule, ModuleContext, TopicReaders } from '../../engine/session/module';
+import { randomId } from '../../lib/random-id';
+import { err, ok } from '../../lib/result';
+import { Serial } from '../../lib/serial';
+import { OriginNotes } from './origin-notes';
+import { remoteSite, type OtherClusters } from './other-sites';
+import { handoversDocument, originsDocument, readHandovers, readOrigins } from './saved';
+
+const runStates: Readonly<Record<Handover['state'], RunState>> = {
+  running: 'running',
+  takingBack: 'cancelling',
+  interrupted: 'interrupted',
+  stopped: 'stopped',
+  done: 'done',
+  takenBack: 'cancelled',
+  abandoned: 'cancelled',
+};
+
+type Host = HandoverHost & PlanHost;
+
+/** The conversions and failovers of one cluster: plans them, lists them, and keeps the unfinished ones on disk. */
+export class ServedHandovers implements EngineModule {
+  readonly #runs = new Map<string, HandoverRun>();
+  /** Two handovers of one stream must not be started side by side. */
+  readonly #starts = new Serial();
+  #rows: TopicRows<Handover> = noRows;
+  #notes: OriginNotes | null = null;
+  /** Set once it is certain which cluster this is. It resolves with `null` for a read-only user. */
+  #host: Promise<Host | null> | null = null;
+  #isStopped = false;
+
+  constructor(
+    private readonly context: ModuleContext,
+    private readonly others: OtherClusters,
+  ) {}
+
+  readonly topics: TopicReaders = {
+    handovers: () => {
+      const fresh = [...this.#runs].map(([id, run]) => [id, run.shown] as const);
+      return (this.#rows = keepMapIdentity(this.#rows, new Map(fresh)));
+    },
+  };
+
+  readonly operations: Partial<OpHandlers> = {
+    handoverDestinations: this.#handler((host, _, person) => this.#destinations(host, person)),
+    planHandover: this.#handler(async (host, choices, person) => {
+      const planned = await this.#plan(host, choices, person);
+      return planned.ok ? ok(planned.value.plan) : planned;
+    }),
+    startHandover: this.#handler((host, request, person) => this.#starts.run(() => this.#start(host, request, person))),
+    controlHandover: this.#handler(async (_, { id, stream, control }, person) => {
+      const run = this.#runs.get(id);
+      return run?.record.stream === stream && run.control(control, person);
+    }),
+  };
+
+  update(model: ClusterModel): void {
+    const { modules, onError } = this.context;
+    void this.#open()?.catch(onError);
+    this.#notes?.update(model, () => modules.get(BalancesModule).book.copies.all(model)).catch(onError);
+    for (const [id, run] of this.#runs)
+      if (isOver(run.record) && !modules.get(RunsModule).rows.has(id)) this.#runs.delete(id);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    for (const run of this.#runs.values()) run.stop();
+  }
+
+  #handler<Args, Value>(work: (host: Host, args: Args, person: string) => Promise<Value>): OpHandler<Args, Value> {
+    return async (args, { page }) => {
+      const host = await this.#open();
+      return host && page.service ? ok(await work(host, args, page.service.person)) : notAvailable;
+    };
+  }
+
+  #open(): Promise<Host | null> | null {
+    const documents = this.#host ? null : this.context.documents();
+    if (documents === null) return this.#host;
+    return (this.#host = (async () => {
+      const commands = await this.context.modules.get(ActionsModule).commands();
+      if (commands === null) return null;
+      const [records, notes] = await Promise.all([documents.read(handoversDocument), documents.read(originsDocument)]);
+      if (this.#isStopped) return null;
+      this.#notes = new OriginNotes(readOrigins(notes), documents);
+      const host = this.#hostOf(commands.pipeline, (all) => documents.write(handoversDocument, all));
+      const runs = readHandovers(records).map((record) => new HandoverRun(host, record));
+      for (const run of runs) this.#list(run);
+      for (const run of runs) run.restart();
+      return host;
+    })());
+  }
+
+  #hostOf(deps: PipelineDeps, write: (all: readonly HandoverRecord[]) => Promise<void>): Host {
+    const { engine, modules, model, onChange, onError } = this.context;
+    const own = siteOf(deps);
+    return {
+      deps,
+      siteOf: (cluster) => (cluster === null ? own : remoteSite(this.others, cluster)),
+      save: (changed) => {
+        const others = [...this.#runs.values()].map(({ record }) => record).filter(({ id }) => id !== changed.id);
+        const unfinished = [...others, changed].filter((one) => !isOver(one));
+        // A write to a failing disk is held in memory, and succeeds.
+        return write(unfinished).then(
+          () => (engine.stateFault?.() ?? null) === null,
+          () => false,
+        );
+      },
+      linksOf: (stream) => modules.get(BalancesModule).book.copies.of(stream, model()),
+      noteOf: (mirror) => this.#notes?.of(mirror),
+      clientsOf: (account) => this.#clientsOf(account),
+      onChange,
+      onError,
+    };
+  }
+
+  async #clientsOf(account: AccountId): Promise<readonly string[] | null> {
+    const listed = await this.context.modules.get(UsageModule).finder.clients({ ...allOpenConnections, account });
+    if (!listed.ok || listed.value.isCut) return null;
+    return likelyPullers(
+      listed.value.clients.filter((client) => !isLeafNode(client)),
+      '',
+    ).map(({ name, clients: [{ user, language, ip }] }) =>
+      [name ?? user ?? ip, ...(language === null ? [] : [`(${language})`])].join(' '),
+    );
+  }
+
+  async #destinations(host: Host, person: string): Promise<readonly Destination[]> {
+    const clusters = [null, ...(await this.others.allowedTo(person))];
+    const lists = await Promise.all(clusters.map((cluster) => host.siteOf(cluster).destinations()));
+    return lists.flatMap((list, at) => list.map((one) => ({ ...one, cluster: clusters[at] ?? null })));
+  }
+
+  async #plan(host: Host, choices: HandoverChoices, person: string): Attempt<OrderedPlan> {
+    const cluster = choices.kind === 'convert' ? choices.to.cluster : null;
+    const isAllowed = cluster === null || (await this.others.allowedTo(person)).includes(cluster);
+    if (!isAllowed) return ok(refusedPlan('notAvailableThere'));
+    const planned = await readPlan(host, choices);
+    const isBusy =
+      planned.ok && this.#rivalsOf(planned.value.plan.legs).some((run) => !givesWayTo(choices, run.record));
+    return isBusy ? ok(refusedPlan('busy')) : planned;
+  }
+
+  /** The unfinished handovers that involve any of these streams. */
+  #rivalsOf(legs: readonly Leg[]): readonly HandoverRun[] {
+    const endsOf = (all: readonly Leg[]) =>
+      all.flatMap(({ from, to }) => [from, to]).map((end) => `${end.cluster ?? ''}\n${end.stream}`);
+    const ends = new Set(endsOf(legs));
+    return [...this.#runs.values()].filter(
+      ({ record }) => !isOver(record) && endsOf(record.legs).some((end) => ends.has(end)),
+    );
+  }
+
+  async #start(
+    host: Host,
+    { choices, basis, removes }: Ops['startHandover']['args'],
+    person: string,
+  ): Promise<Ops['startHandover']['value']> {
+    const planned = await this.#plan(host, choices, person);
+    if (!planned.ok) return planned;
+    const { plan, order } = planned.value;
+    if (order === null || plan.basis !== basis || (plan.removes !== undefined && !removes))
+      return err({ kind: 'planChanged' });
+    if (choices.kind === 'convert' && choices.to.cluster !== null) {
+      const isNoted = await host
+        .siteOf(choices.to.cluster)
+        .audit(person, { kind: 'streamMoveIn', stream: choices.to.stream });
+      if (!isNoted) return err({ kind: 'request', failure: { kind: 'notSent', reason: 'auditNotSaved' } });
+    }
+    for (const rival of this.#rivalsOf(plan.legs)) await rival.control('abandon', person);
+    const { kind, stream } = choices;
+    const head = { id: randomId().slice(0, 16), kind, stream, person, startedAt: host.deps.clock.now() };
+    const run = new HandoverRun(host, newRecord(head, plan, order));
+    this.#runs.set(head.id, run);
+    const started = await run.start();
+    if (started.ok) this.#list(run);
+    else this.#runs.delete(head.id);
+    return started.ok ? ok(head.id) : started;
+  }
+
+  #list(run: HandoverRun): void {
+    const { id, kind, stream, person, startedAt } = run.record;
+    const status = () => ({
+      state: runStates[run.record.state],
+      progress: { done: run.record.step, of: run.record.steps.length },
+    });
+    const head = { task: { kind, stream }, account: accountInKey(stream), person, byTenant: false, startedAt };
+    this.#runs.set(id, run);
+    this.context.modules.get(RunsModule).add(head, { status, hasOwnControls: true }, id);
+    this.context.onChange();
+  }
+}
+
+/** A failover that has stopped because its origin failed meanwhile must not stand in the way of the next. */
+function givesWayTo({ kind }: HandoverChoices, earlier: HandoverRecord): boolean {
+  const isIdle = earlier.state === 'stopped' || earlier.state === 'interrupted';
+  return kind !== 'convert' && earlier.kind === kind && isIdle && isBeforeSwitch(earlier);
+}

@@ -1,0 +1,195 @@
+import { jetstream } from '@nats-io/jetstream';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { conversionSteps } from '../../domain/handovers/course';
+import { Launcher } from '../findings/launcher';
+import { buildGoWorker, connectNatsJs } from '../resend/applications';
+import { temporaryFolder } from '../state-folder';
+import { Conversion, keyOf, type ConversionCase } from './conversion';
+import { startLab, type HandoverLab } from './lab';
+import { useSmallDisks } from './small-disks';
+import { ask } from './traffic';
+
+const three = { names: ['n1', 'n2', 'n3'] };
+const ways = {
+  'a mirror': { one: { to: { storage: 'memory' } }, steps: conversionSteps('mirror', 2) },
+  'a snapshot': { one: { to: { login: 'orders' } }, steps: conversionSteps('snapshot', 1) },
+  'two snapshots': {
+    one: { from: { retention: 'workqueue' }, to: { retention: 'limits' } },
+    steps: conversionSteps('snapshot', 2),
+  },
+} as const satisfies Record<string, { one: ConversionCase; steps: unknown }>;
+
+const atEachStep = (...chosen: readonly (keyof typeof ways)[]) =>
+  chosen.flatMap((way) =>
+    ways[way].steps.map(({ name }, step) => ({ way, name, step, one: ways[way].one as ConversionCase })),
+  );
+
+beforeAll(buildGoWorker, 600_000);
+
+describe('under traffic', { timeout: 300_000 }, () => {
+  let lab: HandoverLab;
+  beforeAll(async () => {
+    lab = await startLab(newestLine, { home: three });
+    // The first handover creates the file that the others are watched in.
+    const client = await connectNatsJs(lab.clusters.home, 'n1');
+    await ask(client, 'STREAM.CREATE.FIRST', { name: 'FIRST' }).finally(() => client.close());
+    const to = { cluster: null, stream: keyOf('SECOND') };
+    const { id } = await lab.start({
+      kind: 'convert',
+      stream: keyOf('FIRST'),
+      to,
+      storage: 'file',
+      retention: 'limits',
+      replicas: 1,
+    });
+    expect(await lab.rest(id)).toMatchObject({ state: 'done' });
+  });
+  afterAll(() => lab.dispose());
+
+  async function resumed(id: string) {
+    const first = await lab.rest(id);
+    if (first.state === 'done') return first;
+    await lab.control(id, 'resume');
+    return lab.rest(id);
+  }
+
+  /** The service is killed as soon as it has saved the step. It may have got further by then, or have finished. */
+  async function killServiceAt(step: number, conversion: Conversion) {
+    const plan = await lab.readyPlan(conversion.choices);
+    const killed = lab.atStep(step, () => lab.service.stop('SIGKILL'));
+    void lab.confirm(conversion.choices, plan);
+    await killed;
+    const [saved] = lab.saved();
+    await lab.startAgain();
+    return { plan, saved: saved!, hasEnded: saved === undefined };
+  }
+
+  it.for(atEachStep('a mirror', 'a snapshot', 'two snapshots'))(
+    'by $way, it goes on after the service is killed at step $step, $name',
+    async ({ step, one }, { skip }) => {
+      const conversion = await new Conversion(lab, one).prepare();
+      const { plan, saved, hasEnded } = await killServiceAt(step, conversion);
+      skip(hasEnded, 'The handover had ended before the kill.');
+      console.log(`Killed at step ${saved.step}, for step ${step}.`);
+      await conversion.judge(await resumed(saved.id), plan);
+    },
+  );
+
+  it('is taken back after the service was killed while it copied', async () => {
+    const conversion = await new Conversion(lab, ways['a mirror'].one).prepare();
+    const { plan, saved } = await killServiceAt(0, conversion);
+    expect(await lab.rest(saved.id)).toMatchObject({ state: 'interrupted' });
+    await lab.control(saved.id, 'takeBack');
+    await conversion.judge(await lab.rest(saved.id), plan);
+  });
+
+  it.for([
+    { way: 'a mirror', step: 1 },
+    { way: 'a mirror', step: 6 },
+    { way: 'a snapshot', step: 2 },
+    { way: 'two snapshots', step: 7 },
+  ] as const)('by $way, it is taken back at step $step', async ({ way, step }) => {
+    const conversion = await new Conversion(lab, ways[way].one).prepare();
+    await conversion.addBallast();
+    const takenBack = lab.atStep(step, () => lab.control(lab.saved()[0]!.id, 'takeBack'));
+    const { id, plan } = await lab.start(conversion.choices);
+    await takenBack;
+    const ended = await lab.rest(id);
+    expect(ended.state === 'takenBack' || ended.isReturning).toBe(true);
+    await conversion.judge(ended, plan);
+  });
+
+  it('delivers again what a consumer has not acknowledged in time, and says how much', async () => {
+    const conversion = await new Conversion(lab, ways['a mirror'].one).prepare();
+    const { name } = conversion;
+    const client = await conversion.traffic.connect(conversion.old);
+    await ask(client, `CONSUMER.CREATE.${name}.slow`, {
+      stream_name: name,
+      config: { durable_name: 'slow', ack_policy: 'explicit' },
+    });
+    const next = async () => (await (await jetstream(client).consumers.get(name, 'slow')).next())!;
+    const [second, third, fourth] = [await next(), await next(), await next()];
+    for (const message of [second, fourth]) await message.ackAck();
+    const { id, plan } = await lab.start(conversion.choices);
+    const ended = await lab.rest(id);
+    expect(plan.notes.find(({ code }) => code === 'redelivery')?.amount).toBeGreaterThanOrEqual(2);
+    expect([ended.tally.redelivered, (await next()).seq, (await next()).seq]).toEqual([2, third.seq, fourth.seq]);
+    await conversion.judge(ended, plan);
+  });
+
+  it('does not bring back a message that is deleted after it was mirrored', async () => {
+    const conversion = await new Conversion(lab, ways['a mirror'].one).prepare();
+    const { plan, saved } = await killServiceAt(1, conversion);
+    const client = await conversion.traffic.connect(conversion.old);
+    for (const seq of [2, 3, 100]) await conversion.delete(client, seq);
+    await conversion.judge(await resumed(saved.id), plan);
+  });
+
+  it('stops, and deletes nothing, if the copy lacks a message', async () => {
+    const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
+    const { plan, saved } = await killServiceAt(1, conversion);
+    const client = await conversion.traffic.connect(conversion.old);
+    await ask(client, `STREAM.MSG.DELETE.${conversion.next.stream}`, { seq: 100 });
+    expect(await resumed(saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'differs', sequence: 100 } });
+    await lab.control(saved.id, 'takeBack');
+    await conversion.judge(await lab.rest(saved.id), plan);
+  });
+
+  const leaders = [
+    ...[1, 3, 4, 5, 8, 10].map((step) => ({ way: 'a mirror' as const, step })),
+    ...[1, 2, 3, 5].map((step) => ({ way: 'a snapshot' as const, step })),
+  ];
+  it.for(leaders)('by $way, it goes on after a leader is killed at step $step', async ({ way, step }) => {
+    const { home } = lab.clusters;
+    const conversion = await new Conversion(
+      lab,
+      way === 'a mirror' ? { from: { storage: 'memory' }, to: { storage: 'file' } } : ways[way].one,
+    ).prepare();
+    const client = await conversion.traffic.connect(conversion.old);
+    const leaderOf = async (name: string) =>
+      ((await ask(client, `STREAM.INFO.${name}`))['cluster'] as { leader?: string } | undefined)?.leader;
+    const first = await leaderOf(conversion.name);
+    const killed = lab.atStep(step, async () => {
+      const leader = (step > 3 ? await leaderOf(`${conversion.name}_CONVERTING`) : undefined) ?? first!;
+      await home.kill(leader);
+      await home.waitForMetaLeader();
+      await home.start(leader);
+      await home.waitUntilHealthy(90_000);
+    });
+    const { id, plan } = await lab.start(conversion.choices);
+    await killed;
+    await conversion.judge(await resumed(id), plan, true);
+  });
+});
+
+it.for([
+  { way: 'a mirror', label: 'home', to: { renamed: true }, then: 'resume' },
+  { way: 'a snapshot', label: 'other', to: { cluster: 'other' }, then: 'takeBack' },
+] as const)(
+  'by $way, no message is lost when the target’s disk is full',
+  { timeout: 480_000 },
+  async ({ label, to, then }, { onTestFinished }) => {
+    const launcher = new Launcher(temporaryFolder(), (await ensureNatsServer({ line: newestLine })).path);
+    const small = { ...three, binary: launcher.binary, clusterName: 'SMALL' };
+    const lab = await startLab(newestLine, label === 'home' ? { home: small } : { home: three, other: small });
+    onTestFinished(() => lab.dispose());
+    const conversion = await new Conversion(lab, { to }).prepare();
+    const { traffic } = conversion;
+    await traffic.stopPublishing();
+    await conversion.addBallast();
+    // The stream takes 30 MB. Its own disk holds it, and half a copy.
+    const enlarge = await useSmallDisks(lab.clusters[label]!, launcher, label === 'home' ? 45 : 15);
+    traffic.startPublishing();
+    // Until it has recognised a restarted cluster, the service does not write to its audit log.
+    const { id, plan } = await waitFor(() => lab.start(conversion.choices), { what: 'the start', timeoutMs: 90_000 });
+    const stopped = await lab.rest(id, 240_000);
+    console.log(`With a full disk: ${JSON.stringify(stopped.trouble)}`);
+    expect(stopped).toMatchObject({ state: 'stopped', step: 0 });
+    await enlarge();
+    await lab.control(id, then);
+    await conversion.judge(await lab.rest(id), plan, true);
+  },
+);

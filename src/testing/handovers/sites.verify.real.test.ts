@@ -1,0 +1,119 @@
+import { jetstream } from '@nats-io/jetstream';
+import { expect, it } from 'vitest';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import type { HandoverChoices } from '../../domain/handovers/handover';
+import { connectNatsJs } from '../resend/applications';
+import { keyOf } from './conversion';
+import { startLab } from './lab';
+import { ask, readAll, Traffic } from './traffic';
+
+const east = ['leaf1a', 'leaf1b', 'leaf1c'];
+const [origin, mirror] = [keyOf('ORDERS', 'APP', 'edge1'), keyOf('STANDBY', 'APP', 'hub')];
+
+it.for(['2.15', '2.12'] as const)(
+  'on %s, no acknowledged message is missing after a failover, a recovery and a failback',
+  { timeout: 480_000 },
+  async (line, { onTestFinished }) => {
+    const lab = await startLab(line, {
+      home: { topology: 'edge', names: ['n1', 'n2', 'n3', ...east], hubDomain: 'hub' },
+    });
+    const { home: cluster } = lab.clusters;
+    const [inEast, inHub] = [new Traffic('orders', 'east'), new Traffic('orders', 'hub')];
+    onTestFinished(async () => {
+      await Promise.all([inEast.stop(), inHub.stop()]);
+      await lab.dispose();
+    });
+    const run = async (choices: HandoverChoices) => {
+      const { id, plan } = await lab.start(choices);
+      const ended = await lab.rest(id);
+      expect(ended).toMatchObject({ state: 'done' });
+      return { plan, ended };
+    };
+    const homes = {
+      east: { cluster, server: 'leaf1a', login: 'app', stream: 'ORDERS' },
+      hub: { cluster, server: 'n1', login: 'app', stream: 'STANDBY' },
+    } as const;
+    const [eastClient, hubClient] = [await inEast.connect(homes.east), await inHub.connect(homes.hub)];
+    await inEast.create(eastClient, 'ORDERS', { num_replicas: 3 });
+    const link = { name: 'ORDERS', external: { api: '$JS.edge1.API' } };
+    await ask(hubClient, 'STREAM.CREATE.STANDBY', { name: 'STANDBY', num_replicas: 3, mirror: link });
+    await inEast.startWorkers(homes.east);
+    inEast.startPublishing();
+    const failover = { kind: 'failOver', stream: mirror, subjects: [] } as const;
+    const [consumers, incidents] = [lab.page.watch('consumers', { stream: origin }), lab.page.watch('incidents')];
+    await expect.poll(async () => (await lab.plan(failover)).figures).toMatchObject({ stranded: { most: 0 } });
+    await expect
+      .poll(() => consumers().filter(({ ackFloor }) => ackFloor.streamSeq > 500).length, { timeout: 90_000 })
+      .toBe(3);
+    await expect.poll(() => lab.origins()).toMatchObject([[mirror, { consumers: { length: 3 } }]]);
+
+    for (const name of east) cluster.uplinks!.hold(name);
+    const stalledAt = inEast.acknowledged.size;
+    await waitFor(() => inEast.acknowledged.size > stalledAt + 300, { what: 'messages that the mirror lacks' });
+    await inEast.stopPublishing();
+    await inEast.stopWorkers();
+    for (const name of east) await cluster.kill(name);
+    for (const name of east) cluster.uplinks!.cut(name);
+    // Nor does the service remember anything but what it has saved.
+    await lab.service.stop('SIGKILL');
+    await lab.startAgain();
+    const { plan } = await run(failover);
+    expect(plan).toMatchObject({ consumers: 3, figures: { subjects: ['orders.*'], stranded: { most: null } } });
+    await inHub.startWorkers(homes.hub);
+    inHub.startPublishing();
+    await expect.poll(() => inHub.processed.size).toBeGreaterThan(600);
+
+    for (const name of east) cluster.uplinks!.join(name);
+    await Promise.all(east.map((name) => cluster.start(name)));
+    const now = lab.page.watch('incidents');
+    const twoOrigins = () =>
+      now()
+        .flatMap(({ findings }) => findings)
+        .find(({ code, phase }) => code === 'twoOrigins' && phase === 'open');
+    await expect.poll(twoOrigins, { timeout: 120_000 }).toMatchObject({ severity: 'P1' });
+    expect(incidents().flatMap(({ findings }) => findings.map(({ code }) => code))).not.toContain('twoOrigins');
+    // These have no id, and both streams store them.
+    for (let n = 0; n < 20; n += 1) await jetstream(hubClient).publish('orders.none', `plain-${n}`);
+
+    const recovered = await run({ kind: 'comeBack', stream: mirror, until: 'recover' });
+    console.log(`${line}: ${JSON.stringify(recovered.ended.tally)}`);
+    expect(recovered.ended.tally.recovered).toBeGreaterThanOrEqual(300);
+    expect(recovered.ended.tally.inBoth).toBeGreaterThan(20);
+    await expect.poll(twoOrigins, { timeout: 60_000 }).toBeUndefined();
+    const again = await run({ kind: 'comeBack', stream: mirror, until: 'mirror' });
+    expect(again.ended.tally).toEqual(recovered.ended.tally);
+
+    const failback = { kind: 'failOver', stream: origin, subjects: [] } as const;
+    await expect
+      .poll(async () => (await lab.plan(failback)).figures, { timeout: 60_000 })
+      .toMatchObject({ stranded: { most: 0 } });
+    const back = await run(failback);
+    console.log(`${line}: the failback refused publishers for ${Math.round(back.ended.tally.pauses[0]!)} ms`);
+    await inHub.stopWorkers();
+    await inHub.startWorkers(homes.east);
+    expect((await run({ kind: 'comeBack', stream: origin, until: 'mirror' })).ended.tally.recovered).toBe(0);
+    await inHub.publish(30);
+    await inHub.stopPublishing();
+
+    const reader = await connectNatsJs(cluster, 'leaf1b');
+    const stored = (await readAll(reader, 'ORDERS').finally(() => reader.close())).map(({ body }) => body);
+    const acknowledged = [...inEast.acknowledged.keys(), ...inHub.acknowledged.keys()];
+    expect(stored.toSorted()).toEqual(
+      [...acknowledged, ...Array.from({ length: 20 }, (_, n) => `plain-${n}`)].toSorted(),
+    );
+    await expect.poll(() => inHub.unprocessed).toEqual([]);
+    const { processed } = inHub;
+    expect(inEast.unprocessed.filter((body) => !processed.has(body))).toEqual([]);
+    console.log(`${line}: all ${stored.length} messages are there once`);
+  },
+);
+
+it('refuses to fail over on 2.11', { timeout: 120_000 }, async ({ onTestFinished }) => {
+  const lab = await startLab('2.11', { home: { topology: 'single', names: ['hub'] } });
+  onTestFinished(() => lab.dispose());
+  const client = await connectNatsJs(lab.clusters.home, 'hub');
+  await ask(client, 'STREAM.CREATE.A', { name: 'A' });
+  await ask(client, 'STREAM.CREATE.B', { name: 'B', mirror: { name: 'A' } }).finally(() => client.close());
+  const obstacles = async () => (await lab.plan({ kind: 'failOver', stream: keyOf('B'), subjects: [] })).obstacles;
+  await expect.poll(obstacles).toMatchObject([{ code: 'mirrorTooOld' }]);
+});

@@ -1,0 +1,299 @@
+/** Converting a stream, failing over to a mirror, and bringing its origin back. */
+export default {
+  open: {
+    convert: 'Convert…',
+    failOver: 'Fail over…',
+    comeBack: 'Bring back the old origin…',
+  },
+  locked: 'An edit cannot change this. A conversion can, and keeps the messages.',
+  failover: 'Failover',
+  failOverTo: 'Fail over to {{name}}…',
+  offer: 'If the origin will not be back soon, its mirror can take over. Conclave never does that automatically.',
+  moreMirrors: 'More mirrors, listed under Flows between sites: {{more}}',
+  loss: {
+    none: 'A failover would lose nothing now, provided that Conclave can first close the origin and let the mirror catch up.',
+    unknown:
+      'It is unknown what a failover would lose now. The origin may have stored messages that the mirror has not seen.',
+    counted_one: 'A failover would now leave {{count}} message behind in the origin.',
+    counted_other: 'A failover would now leave {{count}} messages behind in the origin.',
+    atLeast_one:
+      'A failover would now leave at least {{count}} message behind in the origin. It is unknown how many more.',
+    atLeast_other:
+      'A failover would now leave at least {{count}} messages behind in the origin. It is unknown how many more.',
+  },
+  underWay: {
+    convert: '{{name}} is being converted.',
+    failOver: 'The failover to {{name}} is under way.',
+    comeBack: 'The old origin of {{name}} is being brought back.',
+  },
+  waiting: {
+    convert: 'The conversion of {{name}} has stopped, and needs a decision.',
+    failOver: 'The failover to {{name}} has stopped, and needs a decision.',
+    comeBack: 'Bringing back the old origin of {{name}} has stopped, and needs a decision.',
+  },
+  closed: {
+    title: 'This stream is closed to publishers.',
+    body: 'A failover or a conversion has replaced its subjects. The earlier ones are in its metadata, under conclave.subjects.',
+  },
+  tookOver: {
+    title: 'This stream took over from {{from}} in a failover.',
+    away: '{{from}} cannot be reached. When it is back, Conclave can recover the messages that only it holds.',
+    open: '{{from}} is back, and takes writes too.',
+    closed: '{{from}} is closed to publishers, and is not a mirror of this stream yet.',
+  },
+  needsService: {
+    title: 'This needs the Conclave service.',
+    body: 'Applications would be left waiting if this page were closed halfway, so only the service does it. Start it with the command conclave, and open the address that it prints.',
+  },
+  lead: {
+    convert:
+      'Conclave copies the stream with the new settings, compares the copy message by message, switches publishers and consumers over, and deletes the old stream last.',
+    failOver:
+      'The mirror becomes a stream of its own, takes the origin’s subjects, and gets the origin’s consumers at their last known positions.',
+    comeBack: 'The old origin may hold messages that never reached its mirror, and takes writes until it is closed.',
+  },
+  fields: {
+    name: 'Name',
+    destination: 'Account',
+    destinationHint:
+      'The list has the accounts of which the service has a user, in each cluster in which you are an operator.',
+    subjects: 'Subjects',
+    subjectsHint: 'The subjects that the origin listened on, separated by spaces.',
+    until: 'What to do with the old origin',
+  },
+  retentions: {
+    limits: 'Limits',
+    interest: 'Interest',
+    workqueue: 'Work queue',
+  },
+  until: {
+    close: 'Only close it to publishers',
+    recover: 'Close it, and recover the messages that only it holds',
+    mirror: 'Close it, recover the messages, and make it a mirror',
+  },
+  start: {
+    convert: 'Convert',
+    failOver: 'Fail over',
+    close: 'Close the old origin',
+    recover: 'Close and recover',
+    mirror: 'Recover and make it a mirror',
+  },
+  planning: 'Making the plan…',
+  stale: 'The service is not responding. What is shown may be out of date.',
+  openStream: 'Open {{to}}',
+  plan: {
+    title: 'Plan',
+    way: 'Way',
+    mirror: {
+      once: 'A mirror copies the stream while publishers continue.',
+      twice:
+        'A mirror copies the stream while publishers continue. To keep the name, this is done twice, by way of {{to}}.',
+    },
+    snapshot: {
+      once: 'The stream is closed, and its snapshot is restored as {{to}}.',
+      twice:
+        'The stream is closed, and its snapshot is restored. To keep the name, this is done twice, by way of {{to}}.',
+    },
+    pause: 'Publishers',
+    paused: {
+      once: 'They are refused once, for an estimated {{time}} or less.',
+      twice: 'They are refused twice, each time for an estimated {{time}} or less.',
+    },
+    room: 'Room',
+    needs: 'Each replica of the copy needs {{room}}.',
+    needsOf: 'Each replica of the copy needs {{room}}, and the limits leave {{free}}.',
+    kept: 'Kept',
+    keeps_one: '{{count}} message so far, with its sequence, time and headers',
+    keeps_other: '{{count}} messages so far, with their sequences, times and headers',
+    stranded: 'Only in the origin',
+    upTo_one: 'At most {{count}} message so far',
+    upTo_other: 'At most {{count}} messages so far',
+    seenAt: 'Origin last seen',
+    consumers: 'Consumers to create',
+    origin: 'Old origin',
+    originOpen: '{{from}} takes writes. It is closed first, and its consumers are paused.',
+    originClosed: '{{from}} is closed to publishers.',
+  },
+  obstacles: {
+    busy: 'Another conversion or failover of this stream is unfinished. See Runs.',
+    noChange: 'Choose another name, account, storage or retention.',
+    editable: 'This change needs no conversion. Make it with Edit or Scale.',
+    badName:
+      'A stream’s name cannot be empty, be longer than 255 bytes, or contain spaces, dots, wildcards or slashes.',
+    bucketName: 'A bucket’s subjects contain its name, so a stream with another name cannot take over from it.',
+    nameTaken: 'A stream named {{names}} already exists there.',
+    subjectsTaken: 'These streams already listen on the same subjects there: {{names}}.',
+    notAvailableThere: 'You are not an operator of that cluster.',
+    tooOld: 'This needs nats-server 2.11 or newer on all servers, which can pause consumers.',
+    needsNewer:
+      'These servers cannot do this conversion safely. nats-server 2.15 can, and 2.12 can for a stream with Limits retention that stays in its account. Older servers can only move a file stream, under the same name, to another account or cluster.',
+    targetOlder:
+      'The servers there are of an older release line, and may not read this stream’s snapshot. Upgrade them first.',
+    copies:
+      'This stream is a mirror or has sources, whose positions a copy would lose. Create another stream with the same upstreams instead.',
+    isCopied:
+      'These streams mirror or source {{from}}, and could skip or repeat messages once it is replaced: {{names}}.',
+    sealed: 'A sealed stream cannot be changed. Back it up, and restore it with other settings.',
+    schedules: 'This stream allows message schedules, which would fire in both the old and the new stream.',
+    counters: 'A stream of counters must have Limits retention.',
+    isClosed: 'This stream is closed to publishers. Give it its subjects back first.',
+    unsettled: 'A replica of this stream is missing or behind. Wait until all are in sync.',
+    tooManyConsumers: 'Conclave carries over at most {{amount}} durable consumers.',
+    notForQueue:
+      'On a work queue, a consumer must deliver all messages, acknowledge each one, and share no subject with another. These do not: {{names}}.',
+    outgrowsLimit:
+      'In files, these messages take up to {{bytes}}, which is more than the stream’s max_bytes. Raise that limit first.',
+    tooFewServers: 'There are too few servers for so many replicas. Responding there: {{amount}}.',
+    noRoom: 'Each replica of the copy needs {{bytes}}, and the limits of the servers or of the account leave less.',
+    notMirror: 'This stream is not a mirror.',
+    mirrorTooOld: 'Promoting a mirror needs nats-server 2.12 or newer on all servers of its domain.',
+    partialMirror: 'This mirror filters or transforms subjects, so it cannot stand in for its origin.',
+    needsSubjects: 'Conclave does not know the origin’s subjects. Enter them above.',
+    badSubjects: 'These are not valid subjects: {{names}}.',
+    notPromoted: 'This stream has no old origin to bring back.',
+    originGone: 'The old origin no longer exists, or is a mirror already.',
+    transforms:
+      'This stream transforms subjects, so stored messages cannot be published to it as they are. Only close the old origin, and replay its messages from its Messages tab.',
+    cannotMirror:
+      'Conclave can make the old origin a mirror only within one account, and only of a stream with Limits retention.',
+  },
+  notes: {
+    becomesQueue:
+      'As a work queue, the stream drops the messages up to each consumer’s ack floor, including those that the consumer gave up.',
+    becomesInterest: 'With Interest retention, the stream drops every message that no consumer has left to process.',
+    queueKeeps:
+      'With Limits retention, acknowledged messages stay until a limit removes them. Check that the stream has one.',
+    inMemory: 'In memory, the messages are lost if all of the stream’s servers are down at once.',
+    crashAfterUpdate:
+      'A server of 2.11 that crashes within a minute of a change to a stream can lose its replica. With fewer than three replicas, that can lose the stream.',
+    corePublishers:
+      'A publisher that waits for acknowledgements gets an error during the pause, and can try again. Messages that are published without waiting are not stored in that time.',
+    temporaryName:
+      'While {{to}} takes the writes, clients that name the stream cannot read it or publish to it by that name.',
+    newName: 'Applications must use the new name. The subjects stay the same.',
+    newPlace: 'Applications must connect to the new account, domain or cluster. Conclave cannot move them.',
+    consumersWait:
+      'Durable consumers are paused, get 10 s to acknowledge what they hold, and continue from their ack floors once the new stream is ready. Their counts of deliveries start again. Consumers: {{amount}}.',
+    redelivery:
+      'A message after a consumer’s first unacknowledged one is delivered again. Now that would be at most {{amount}}.',
+    ephemerals:
+      'Ephemeral consumers are not kept, so their clients have to create them again. There are {{amount}} now.',
+    policyChanges:
+      'These consumers get the deliver policy by_start_sequence, so an application that creates them at its start gets an error: {{names}}.',
+    restarts:
+      'Some clients stop permanently when their consumer is deleted, such as Consume in nats.go. These applications receive messages in this account, and may need a restart afterwards: {{names}}.',
+    restartsUnknown:
+      'Some clients stop permanently when their consumer is deleted, such as Consume in nats.go, and need a restart afterwards. Conclave cannot list this account’s clients.',
+    roomUnknown: 'Conclave cannot see how much room the servers have. Check that yourself.',
+    diskUnseen:
+      'Servers report their limits, and not their disks. Check that the disks have the room: a server whose disk is full stops JetStream.',
+    diskAndMemory:
+      'Servers report their limits, and not their disks. Check that the disks have the room: a server whose disk is full stops JetStream, and so loses its streams in memory, including this one.',
+    originClosed:
+      '{{from}} responds. Its consumers are paused and it is closed to publishers before the mirror takes over.',
+    originAway:
+      'Conclave cannot close {{from}}. If it is still running, or comes back, it takes writes too. Conclave then raises an incident, and can recover the messages that only it holds.',
+    originUnknown:
+      'Conclave has never seen the origin. It cannot close it, carry over its consumers, or notice its return.',
+    positionsAged:
+      'Each consumer starts where it was last seen, and never after the mirror’s last message. It skips nothing, but gets again what it has processed since.',
+    consumersStay: 'These consumers already exist on the mirror, and stay as they are: {{names}}.',
+    ownLimits: 'The mirror keeps its own settings, of which these differ from the origin’s: {{names}}.',
+    forgetsIds:
+      'The mirror has no duplicate window, so a message that a publisher repeats across the failover is stored twice.',
+    clientsStay:
+      'Conclave cannot move applications. They must reach the mirror’s servers, and consumers must use its name and domain.',
+    appended:
+      'Recovered messages are published to {{to}}, where they get new sequences and times, and the header Conclave-Recovered. Its consumers get them even if the old origin’s consumers have processed them.',
+    sameContent:
+      'A message is left out if {{to}} has one with the same subject, headers and body. Without a Nats-Msg-Id, the two must also have been stored within 2 s.',
+    newerValues:
+      'This stream limits the messages of each subject, so a message is left out if its subject has a newer one.',
+    originDeleted:
+      'A stream cannot become a mirror, so {{from}} is then deleted and created again. To return to it, fail over once more.',
+    originConsumers: 'These consumers exist only on {{from}}, and are deleted with it: {{names}}.',
+    olderMessages: '{{from}} has messages that are older than any in {{to}}. They are deleted with it.',
+  },
+  states: {
+    running: 'Under way',
+    takingBack: 'Being cancelled',
+    interrupted: 'Paused by a restart of the service',
+    stopped: 'Stopped by a problem',
+    done: 'Finished',
+    takenBack: 'Cancelled and undone',
+    abandoned: 'Given up',
+  },
+  where: {
+    inOld: 'All messages are in {{from}}, which takes writes.',
+    closed: 'All messages are in {{from}}. It is being closed, or is closed, so publishers are refused.',
+    switching: 'All messages are in both {{from}} and {{to}}. Publishers are refused until {{to}} is open.',
+    switched: 'All messages are in {{to}}, which takes writes. {{from}} is closed, and has not been deleted yet.',
+    inNew: 'All messages are in {{to}}, which takes writes.',
+    promoting: '{{to}} is being promoted, and does not take writes yet.',
+    promoted: '{{to}} takes writes. Messages that it had not mirrored are only in {{from}}.',
+    twoOrigins: '{{from}} may still take writes, and may hold messages that {{to}} lacks.',
+    stranded: '{{from}} is closed, and may hold messages that {{to}} lacks.',
+    recovered: '{{to}} has the messages that only {{from}} held. {{from}} is closed.',
+    mirrored: 'All messages are in {{to}}, and {{from}} is its mirror.',
+  },
+  steps: {
+    mirror: 'Copy {{from}} to {{to}} with a mirror',
+    snapshot: 'Restore a snapshot of {{from}} as {{to}}',
+    verify: 'Compare the copy, message by message',
+    pause: 'Pause the consumers of {{from}}',
+    close: 'Close {{from}} to publishers',
+    detach: 'Stop {{to}} from mirroring',
+    open: 'Switch publishers to {{to}}',
+    place: 'Create the consumers at their positions',
+    resume: 'Resume the consumers',
+    recover: 'Recover the messages that only {{from}} holds',
+    delete: 'Delete the closed {{from}}',
+    mirrorAgain: 'Create {{from}} as a mirror of {{to}}',
+  },
+  control: {
+    resume: 'Resume',
+    takeBack: 'Cancel and undo',
+    return: 'Return to the old settings',
+    planAnew: 'Plan again',
+    abandon: 'Give up…',
+  },
+  abandon: {
+    title: 'Give up, and leave everything as it is?',
+    body: 'Conclave deletes nothing, but forgets the consumers’ positions and cannot resume. A closed stream stays closed, and paused consumers stay paused, until you change them by hand.',
+    confirm: 'Give up',
+  },
+  tally: {
+    verified: 'Copies that were compared with their originals: {{amount}}',
+    pauses: 'Publishers were refused for {{times}}.',
+    redelivered: 'Messages after the consumers’ known ack floors, which are delivered again: at most {{amount}}',
+    noneAgain: 'No consumer gets a message a second time.',
+    restart: 'Check that each consumer’s application is receiving again, and restart it if not.',
+    recovered: 'Messages that were recovered: {{amount}}',
+    inBoth: 'Messages that both streams had stored: {{amount}}',
+    superseded: 'Messages that were left out, because their subject has a newer one: {{amount}}',
+  },
+  troubles: {
+    planChanged: 'Not started: the stream or its consumers have changed. Read the new plan, and confirm again.',
+    notSaved:
+      'The service cannot write to its state folder, so it could not continue after a restart. Repair its disk.',
+    edited: 'The stream’s settings were changed after the plan was made. Cancel this run, and start again.',
+    streamGone: 'One of the two streams no longer exists, or has lost messages.',
+    nameTaken: 'Another client has created a stream under the name that is needed. Conclave leaves that stream alone.',
+    stalled:
+      'The mirror has copied nothing for 30 s. Check its link to the origin, and the room on its servers and in its account.',
+    replicasBehind: 'A replica is missing or behind. Resume when all servers are back.',
+    consumersSilent: 'A consumer has no leader that responds, so its position is unknown.',
+    lastDeleted:
+      'The stream’s last message was deleted before the mirror had it. Resume after the next message has been stored.',
+    writtenAgain:
+      'A stream that was closed has been opened or written to, so it may hold messages that the other lacks. Conclave deletes neither.',
+    switched: 'The new stream already takes writes, so this can no longer be cancelled. Resume it instead.',
+    transferFailed: 'The snapshot could not be transferred. Check the servers on both sides, and their room.',
+    unread: 'A replica could not be read for the comparison.',
+    otherStream: 'Another stream has stored a recovered message, because it listens on the same subject.',
+    tooManyStranded:
+      'The old origin has stored more than 500,000 messages since the failover. Replay them from its Messages tab instead.',
+    differs:
+      'A replica of the copy lacks the message with sequence {{sequence}}, or has it with other contents. Cancel this run, and start again.',
+  },
+} as const;

@@ -1,0 +1,60 @@
+import { isReader } from '../../domain/cluster/verification/readers';
+import { isObject, plain, type JsonObject } from '../../domain/config/schema/write';
+import type { SeenConsumer } from '../../domain/handovers/consumers';
+import type { SeenStream } from '../../domain/handovers/plan';
+import { field, fields, Mismatch, optional, rows, size, text, timeOrNull, type ReplyFields } from '../decode';
+import { exact } from '../exact';
+import { apiFamily } from '../family';
+import { groupFacts } from '../raft';
+
+/** `STREAM.INFO`, with the configuration exactly as received. `null`: a follower has responded for want of a leader. */
+export const seenStreamReply = apiFamily<SeenStream | null>('STREAM.INFO', (reply) => {
+  const [config, state] = [field(reply, 'config', fields), field(reply, 'state', fields)];
+  const { leader, replicas: followers } = groupFacts(optional(reply, 'cluster', fields, {}));
+  const replicas = optional(config, 'num_replicas', size, 1);
+  if (leader === null && replicas > 1) return null;
+  return {
+    settings: asReceived(config),
+    state: asReceived(state),
+    messages: field(state, 'messages', size),
+    bytes: field(state, 'bytes', size),
+    firstSeq: field(state, 'first_seq', size),
+    lastSeq: field(state, 'last_seq', size),
+    lastTime: optional(state, 'last_ts', timeOrNull, null),
+    servers: [leader, ...followers.map(({ name }) => name)].filter((name) => name !== null),
+    isSettled: followers.length === replicas - 1 && followers.every(({ current, offline }) => current && !offline),
+  };
+});
+
+export const seenConsumerReply = apiFamily<SeenConsumer>('CONSUMER.INFO', seenConsumer);
+
+/** One page of `CONSUMER.LIST`, without Conclave's own. `isWhole`: the leader of each consumer has responded. */
+export const seenConsumersReply = apiFamily('CONSUMER.LIST', (reply) => {
+  const named = rows(reply, 'consumers', fields).filter((row) => optional(row, 'name', text, '') !== '');
+  return {
+    consumers: named.map(seenConsumer).filter(({ name }) => !isReader(name)),
+    isWhole: rows(reply, 'missing', text).every(isReader),
+    total: optional(reply, 'total', size, 0),
+    limit: field(reply, 'limit', size),
+  };
+});
+
+/** `STREAM.NAMES` */
+export const namesReply = apiFamily('STREAM.NAMES', (reply) => rows(reply, 'streams', text));
+
+function seenConsumer(reply: ReplyFields): SeenConsumer {
+  return {
+    name: field(reply, 'name', text),
+    settings: asReceived(field(reply, 'config', fields)),
+    ackFloor: field(field(reply, 'ack_floor', fields), 'stream_seq', size),
+    delivered: field(field(reply, 'delivered', fields), 'stream_seq', size),
+    ackPending: optional(reply, 'num_ack_pending', size, 0),
+    pending: optional(reply, 'num_pending', size, 0),
+  };
+}
+
+function asReceived(value: ReplyFields): JsonObject {
+  const json = plain(exact(value));
+  if (!isObject(json)) throw new Mismatch('not an object');
+  return json;
+}
