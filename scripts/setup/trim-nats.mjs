@@ -13,8 +13,52 @@ const entrances = [
 ];
 
 /**
- * Lets the bundler drop those parts from the engine. It cannot by itself, because methods of the connection refer to
- * them. A version of the library that is written differently fails the build.
+ * By class, methods that neither Conclave nor the rest of the library calls. Conclave reads a bucket through the library,
+ * and sends its own requests for all else.
+ * @type {Readonly<Record<string, readonly string[]>>}
+ */
+const unusedMethods = {
+  Bucket: [
+    'create',
+    'init',
+    'update',
+    'put',
+    'get',
+    'smToEntry',
+    'keys',
+    'status',
+    'remove',
+    'destroy',
+    'purge',
+    'delete',
+    'purgeDeletes',
+    'purgeBucket',
+    '_deleteOrPurge',
+    '_doDeleteOrPurge',
+  ],
+  JetStreamClientImpl: ['pull', 'fetch', 'pullSubscribe'],
+  StreamAPIImpl: ['checkStreamConfigVersions', 'add', 'update', 'delete', 'list', 'listKvs', 'listObjectStores'],
+  DirectStreamAPIImpl: ['getBatch'],
+  NatsConnectionImpl: ['requestMany'],
+};
+
+/**
+ * The library is indented by four spaces, so a method ends with the first line that has only a brace at that depth.
+ * @param {string} code @param {string} name of a class @param {readonly string[]} methods
+ */
+function withoutMethods(code, name, methods) {
+  const [whole = ''] = new RegExp(`^class ${name} [^]*?^}`, 'm').exec(code) ?? [];
+  const patternOf = (/** @type {string} */ method) =>
+    new RegExp(`^    (static )?(async )?${method}\\([^]*?^    }\n`, 'gm');
+  const rest = methods.reduce((left, method) => left.replace(patternOf(method), ''), whole);
+  const unfit = methods.filter((method) => !patternOf(method).test(whole) || rest.includes(`this.${method}(`));
+  if (unfit.length > 0) throw new Error(`${name} of nats.ws lacks these methods, or needs them: ${unfit.join(', ')}`);
+  return code.replace(whole, () => rest);
+}
+
+/**
+ * Drops those methods from the engine, and lets the bundler drop those parts. It cannot by itself, because methods of
+ * the connection refer to them. A version of the library that is written differently fails the build.
  * @returns {import('vite').Plugin}
  */
 export const trimNats = () => ({
@@ -24,7 +68,11 @@ export const trimNats = () => ({
     handler(code) {
       const missing = entrances.filter((entrance) => !code.includes(entrance));
       if (missing.length > 0) this.error(`nats.ws no longer contains: ${missing.join(', ')}`);
-      return entrances.reduce((rest, entrance) => rest.replaceAll(entrance, 'undefined'), code);
+      const closed = entrances.reduce((rest, entrance) => rest.replaceAll(entrance, 'undefined'), code);
+      return Object.entries(unusedMethods).reduce(
+        (rest, [name, methods]) => withoutMethods(rest, name, methods),
+        closed,
+      );
     },
   },
 });

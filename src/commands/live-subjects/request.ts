@@ -1,5 +1,6 @@
 import type { RequestEnding, SubjectRequestArgs } from '../../domain/live-subjects/request';
 import { ok } from '../../lib/result';
+import { readHeaderBlock } from '../../wire/ops/stored-message';
 import type { Queried } from '../account/api-request';
 import type { PipelineDeps } from '../deps';
 import { destinationOf, sendAndListen } from './send';
@@ -18,10 +19,11 @@ export async function request(
   const sent = await sendAndListen(deps, destination.value, {
     message: (reply) => ({ headers, body, reply }),
     wait,
-    take: ({ noResponders, payload, earlier = [], added = [] }) => {
+    take: ({ noResponders, payload, headerBlock = new Uint8Array() }) => {
       const took = deps.clock.now() - sentAt;
+      const read = readHeaderBlock(headerBlock);
       // The body is copied, because a view would take all that the socket has read with it to the page.
-      const reply = { headers: [...earlier, ...added], body: new Uint8Array(payload) };
+      const reply = { headers: read.kind === 'read' ? read.fields : [], body: new Uint8Array(payload) };
       endings.push(noResponders ? { kind: 'noResponders', took } : { kind: 'reply', took, ...reply });
       return true;
     },
