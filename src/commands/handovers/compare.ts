@@ -32,7 +32,9 @@ export async function digestsOf(
   const isFew = replica === undefined && range.to - range.from < fewSequences;
   const maxInactivity = Number(objectIn(settings['consumer_limits'])['inactive_threshold'] ?? 0) / 1e6;
   const consumer =
-    settings['retention'] === 'limits' && !isFew ? { server: replica ?? servers[0] ?? null, maxInactivity } : null;
+    settings['retention'] === 'limits' && !isFew
+      ? { server: servers.length > 1 ? (replica ?? servers[0] ?? null) : null, maxInactivity }
+      : null;
   const until = clock.now() + ms;
   while (!signal.aborted) {
     const read = await stream.site.digests({ place: stream.place, from: range.from, to: range.to, consumer });

@@ -49,8 +49,8 @@ export interface ConversionDraft {
 const fileOverhead = 18;
 /** What `npm run bench` holds a switch by way of a mirror to (ms). */
 const switchTime: DurationMs = 2000;
-/** A restored stream elects a leader and fills its followers, however small it is (ms). */
-const restoreTime: DurationMs = 10_000;
+/** The followers of a restored stream may wait for an election or two, however small it is (ms). */
+const restoreTime: DurationMs = 20_000;
 /** Cautious speeds of a snapshot with its comparison, for the estimate of the pause: bytes and messages per ms. */
 const snapshotSpeed = { bytes: 10_000, messages: 2 };
 
@@ -137,7 +137,7 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
   const keepsPolicies = retention === 'workqueue' || (way === 'snapshot' && legs === 1);
   const changed = durables.filter(({ settings }) => !(isSince(there, 14) && isResettable(settings)));
   const hasFewReplicas =
-    (stream.servers.length > 0 && stream.servers.length < 3) || (replicas < 3 && there.free.length > 1);
+    (stream.servers.length < 3 && here.free.length !== 1) || (replicas < 3 && there.free.length !== 1);
   return remarksOf<NoteCode>([
     ['becomesQueue', retention === 'workqueue' && old['retention'] !== retention],
     ['becomesInterest', retention === 'interest' && old['retention'] !== retention],

@@ -16,7 +16,7 @@ export interface SeenStream {
   readonly firstSeq: number;
   readonly lastSeq: number;
   readonly lastTime: ServerMs | null;
-  /** The leader comes first. Empty on a server without clustering. */
+  /** The leader comes first. A server without clustering may not name itself. */
   readonly servers: readonly ServerName[];
   /** It has all its replicas, and they are in sync. */
   readonly isSettled: boolean;
