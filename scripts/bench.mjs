@@ -44,7 +44,7 @@ const env = {
 
 let code = 0;
 if (only === undefined || only === 'model') {
-  const run = await runPackage('vitest/vitest.mjs', ['run', '--config', 'vitest.bench.config.ts'], { env });
+  const run = await runPackage('vitest/vitest.mjs', ['run', '--config', 'vitest.bench.config.ts', ...files], { env });
   if (run.code !== 0) console.error(run.output);
   code ||= run.code;
 }

@@ -44,7 +44,9 @@ async function timed(act: () => Promise<unknown>): Promise<number> {
 }
 
 async function openSearch(mode: 'page' | 'service', isFullSpeed: boolean) {
-  const service = mode === 'service' ? await startService({ ...world.serviceOptions('admin'), urls: [url] }) : null;
+  // The service reads as the same user as the CLI. The page reads through the system account's import.
+  const options = { ...world.serviceOptions('admin'), urls: [url], accounts: [world.cluster.logins.app] };
+  const service = mode === 'service' ? await startService(options) : null;
   opened = await openUnwatched(async (page) => {
     await page.goto(service?.address ?? world.demoUrl);
     await (service === null ? chooseRole(page, 'admin') : waitForOverview(page));

@@ -157,8 +157,8 @@ class Exchange {
   }
 
   #accept(reply: Reply): void {
-    this.#replies.push(reply);
-    const { expect, extraMs } = this.options;
+    const { expect, extraMs, keepsLast } = this.options;
+    this.#replies[keepsLast ? 0 : this.#replies.length] = reply;
     if (typeof expect === 'number') this.#count();
     else if (expect?.(reply)) this.#completed();
     else if (extraMs) this.#setDeadline();

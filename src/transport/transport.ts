@@ -104,6 +104,8 @@ export interface GatherOptions extends RequestOptions {
    * responded 300 ms apart.
    */
   readonly quietMs?: DurationMs;
+  /** `expect` does all that is needed with each reply, so only the last is kept. */
+  readonly keepsLast?: true;
   /** Abort this to end the gather with the replies received so far. */
   readonly enough?: AbortSignal;
   /** Added to the deadline for distant servers. Asked again after each reply. */

@@ -3,6 +3,7 @@ import { streamPlace } from '../../domain/base/ids';
 import { sequencesBefore, type RangeArgs } from '../../domain/messages/reading/message-search';
 import type { StreamFacts } from '../../domain/messages/reading/messages';
 import { err, ok } from '../../lib/result';
+import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { Queried } from '../account/api-request';
 import type { PipelineDeps } from '../deps';
 import { batchBytes, leaderReadMessages, scanLeader, scanReplicas, type ScanResult } from './scan-forward';
@@ -14,32 +15,41 @@ export interface RangeScan extends ScanResult {
   readonly isFromReplica?: true;
 }
 
-/** Reads the next messages of a range. If there are more, it returns at least one. */
-export type RangeScanner = (from: Count, maxMessages: number, state: StreamFacts) => Queried<RangeScan>;
+/**
+ * Reads the next messages of a range. If there are more, it offers or returns at least one. A message that `offer` takes
+ * as it arrives is garbage before the collector has to move it, which halves the time of a search.
+ */
+export type RangeScanner = (
+  from: Count,
+  maxMessages: number,
+  state: StreamFacts,
+  offer: (message: StoredMessage) => boolean,
+) => Queried<RangeScan>;
 
 /** For one step. It asks for batches from any replica for as long as that works, and then the leader. */
 export function rangeScanner(deps: PipelineDeps, { stream, to, filter }: RangeArgs, signal: AbortSignal): RangeScanner {
   const place = streamPlace(stream);
   let asksReplicas = true;
-  return async (from, maxMessages, state) => {
+  return async (from, maxMessages, state, offer) => {
     if (signal.aborted) return err({ kind: 'aborted' });
     const left = Math.min(maxMessages, sequencesBefore(add(to, 1), from));
-    // Half the bytes, because one batch arrives while another is worked on.
-    const scan = { from, upTo: to, filter, maxMessages: Math.min(left, batchMessages), maxBytes: batchBytes / 2 };
-    const batch = state.allowDirect && asksReplicas ? await scanReplicas(deps, place, scan) : null;
-    if (batch?.ok === false) return batch;
+    const scan = { from, upTo: to, filter, maxMessages: Math.min(left, batchMessages), maxBytes: batchBytes };
+    const mayHaveGaps = filter !== '' || state.deleted > 0;
+    const batch = { next: from, messages: new Array<StoredMessage>(), isOver: false };
+    const take = (message: StoredMessage) => {
+      // A replica is believed up to its first gap where the leader has none. The oldest messages may expire at any time.
+      const isNext = mayHaveGaps || message.seq === batch.next || compare(batch.next, state.firstSeq) <= 0;
+      batch.isOver ||= !isNext || compare(message.seq, to) > 0;
+      if (batch.isOver) return true;
+      batch.next = add(message.seq, 1);
+      if (batch.messages.length > 0 || !offer(message)) batch.messages.push(message);
+      return true;
+    };
+    const read = state.allowDirect && asksReplicas ? await scanReplicas(deps, place, scan, take) : null;
+    if (read?.ok === false) return read;
     // A replica may lag, so only the leader can say that there are no more messages.
-    if (batch !== null && isCredible(batch.value, from, filter, state))
-      return ok({ messages: batch.value.messages, more: true, isFromReplica: true });
+    if (batch.next !== from) return ok({ messages: batch.messages, more: true, isFromReplica: true });
     asksReplicas = false;
     return scanLeader(deps, place, { ...scan, maxMessages: Math.min(left, leaderReadMessages) }, signal);
   };
-}
-
-/** A batch must have a message, and no gap where the leader has none. */
-function isCredible({ messages }: ScanResult, from: Count, filter: string, state: StreamFacts): boolean {
-  const [first, last] = [messages[0], messages.at(-1)];
-  if (first === undefined || last === undefined) return false;
-  if (filter !== '' || state.deleted > 0) return true;
-  return sequencesBefore(last.seq, compare(from, state.firstSeq) > 0 ? from : first.seq) < messages.length;
 }

@@ -14,10 +14,10 @@ import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { PipelineDeps } from '../deps';
 import type { Queried } from '../account/api-request';
 import { leaseFor, type ContentAsker } from '../account/content-access';
-import type { RangeScan, RangeScanner } from './range-scanner';
+import type { RangeScanner } from './range-scanner';
 import { streamFacts } from './stream-facts';
 
-/** A step starts no further read after this time, and works on the messages of one read no longer (ms). */
+/** A step starts no further read after this time, and decompresses no further message after twice as long (ms). */
 const stepMs = 250;
 
 export interface StepReader {
@@ -60,39 +60,37 @@ async function takeMessages(deps: PipelineDeps, range: StepArgs, reader: StepRea
   const startedAt = clock.now();
   const taken = { next: from, sequences: new Array<Count>(), bytes: 0, usedReplicas: false, roundTrips: 0 };
 
-  /** Returns false if the step ends within these messages. */
-  const takeAll = async (messages: readonly StoredMessage[]) => {
-    const readAt = clock.now();
-    for (const message of messages) {
-      const answer = reader.take(message);
-      const goesOn = typeof answer === 'boolean' ? answer : (await answer) && clock.now() - readAt < stepMs;
-      taken.sequences.push(message.seq);
-      taken.next = add(message.seq, 1);
-      taken.bytes += message.body.length;
-      if (!goesOn || taken.bytes >= maxStepBytes) return false;
-    }
+  /** `slow`: a message that takes time, such as a compressed one. Those after it wait until their batch has arrived. */
+  const step: { isOver: boolean; slow: Promise<void> | null } = { isOver: false, slow: null };
+  const count = ({ seq, body }: StoredMessage, goesOn: boolean) => {
+    taken.sequences.push(seq);
+    taken.next = add(seq, 1);
+    taken.bytes += body.length;
+    step.isOver = !goesOn || taken.bytes >= maxStepBytes || taken.sequences.length >= maxMessages;
+  };
+  const offer = (message: StoredMessage) => {
+    if (step.isOver || step.slow !== null) return step.isOver;
+    const answer = reader.take(message);
+    if (typeof answer === 'boolean') count(message, answer);
+    else step.slow = answer.then((goesOn) => count(message, goesOn && clock.now() - startedAt < 2 * stepMs));
     return true;
   };
+  const settle = async () => {
+    await step.slow;
+    step.slow = null;
+  };
 
-  let reading: Queried<RangeScan> | null = scan(from, maxMessages, state);
-  while (reading !== null) {
-    const read: Awaited<Queried<RangeScan>> = await reading;
+  do {
+    const read = await scan(taken.next, maxMessages - taken.sequences.length, state, offer);
+    await settle();
     if (!read.ok) return read;
-    const batch: RangeScan = read.value;
-    const { messages, more, isFromReplica = false, roundTrips = 1 } = batch;
+    const { messages, more, isFromReplica = false, roundTrips = 1 } = read.value;
     taken.usedReplicas ||= isFromReplica;
     taken.roundTrips += roundTrips;
-    const next = add(messages.at(-1)?.seq ?? to, 1);
-    const left: number = maxMessages - taken.sequences.length - messages.length;
-    const hasRoom = left > 0 && messages.reduce((sum, { body }) => sum + body.length, taken.bytes) < maxStepBytes;
-    const goesOn: boolean = more && hasRoom && compare(next, to) <= 0 && clock.now() - startedAt < stepMs;
-    // The server collects the next batch while this one is worked on. Waiting lets the request leave.
-    reading = goesOn ? scan(next, left, state) : null;
     await (asker.service?.tenant === undefined ? null : leaseFor(deps, asker, range).turn());
-    if (!(await takeAll(messages))) break;
-    if (!more) taken.next = add(to, 1);
-  }
-  // What is on its way counts against the budget of this step.
-  await reading;
+    for (const message of messages) if (offer(message) && step.slow !== null) await settle();
+    const isAllTaken = compare(taken.next, messages.at(-1)?.seq ?? 0) > 0;
+    if (!more && isAllTaken) taken.next = add(to, 1);
+  } while (!step.isOver && compare(taken.next, to) <= 0 && clock.now() - startedAt < stepMs);
   return ok(taken);
 }

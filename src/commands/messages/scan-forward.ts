@@ -50,11 +50,14 @@ const directGetFailures = new WeakMap<AccountConnections, Map<string, LocalMs>>(
 /**
  * Reads a batch from any replica (2.11+, if the stream allows direct get). `null`: not possible this way. An account
  * reached through an import may let only one reply through (no `response_type: stream`).
+ *
+ * `offer` gets each message as it arrives, and returns true to take it out of the result.
  */
 export async function scanReplicas(
   deps: PipelineDeps,
   place: StreamAddress,
   scan: ScanRequest,
+  offer: (message: StoredMessage) => boolean = () => false,
 ): Promise<Result<ScanResult, AccountQueryFailure> | null> {
   const set = directGetFailures.get(deps.senders) ?? new Map<string, LocalMs>();
   directGetFailures.set(deps.senders, set);
@@ -81,11 +84,11 @@ export async function scanReplicas(
   const isLast = ({ headerBlock, payload }: Reply) => {
     const reply = (seen.last = readDirectReply(headerBlock, payload));
     // A mirror with `mirror_direct` responds too, and may hold only some of the messages.
-    if (reply.kind === 'message' && reply.isFrom(name)) messages.push(reply);
-    else seen.isUnusable ||= reply.kind === 'message' || reply.kind === 'unreadable';
+    seen.isUnusable ||= reply.kind === 'unreadable' || (reply.kind === 'message' && !reply.isFrom(name));
+    if (reply.kind === 'message' && !seen.isUnusable && !offer(reply)) messages.push(reply);
     return reply.kind !== 'message';
   };
-  const options = { deadlineMs: batchDeadline, quietMs, expect: isLast };
+  const options = { deadlineMs: batchDeadline, quietMs, expect: isLast, keepsLast: true } as const;
   const gathered = await deps.senders.gather(place.account, { subject, body }, options);
   if (!gathered.ok) {
     const failure = failureOf(gathered.error);

@@ -80,6 +80,7 @@ function quoted(value: object | string): string {
 
 export function base64Of(bytes: Uint8Array): string {
   const parts: string[] = [];
-  for (let at = 0; at < bytes.length; at += 8192) parts.push(String.fromCharCode(...bytes.subarray(at, at + 8192)));
+  for (let at = 0; at < bytes.length; at += 8192)
+    parts.push(String(Reflect.apply(String.fromCharCode, null, bytes.subarray(at, at + 8192))));
   return btoa(parts.join(''));
 }
