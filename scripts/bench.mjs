@@ -20,7 +20,7 @@ import { cacheDirectory, runPackage } from './setup/run.mjs';
 import { referenceSortingMs, slowness } from './test/machine-speed.mjs';
 import { sizeVariable } from './test/sizes.mjs';
 
-/** The suite to run. Default: all. The remaining arguments go to the browser test runner. */
+/** The suite to run. Default: all. The remaining arguments go to the test runner. */
 const [only, ...files] = process.argv.slice(2);
 if (only !== undefined && only !== 'model' && only !== 'live') {
   console.error(`npm run bench measures "model" or "live", not "${only}"`);

@@ -5,13 +5,13 @@ import { closedSettings, textsIn } from '../../domain/handovers/settings';
 import { sleep } from '../../lib/waiting';
 import { pubAckReply } from '../../wire/ops/pub-ack';
 import { isRefusal, refusalOf } from '../account/api-request';
-import type { Attempt, SiteStream } from './site-stream';
+import type { HandoverAttempt, SiteStream } from './site-stream';
 
 /** Where the leader cannot be asked what is on its way, the last sequence must stand still for this long (ms). */
 const quietTime = 500;
 
 /** Stops a stream from taking or mirroring messages. Resolves once it has stored those that were on their way. */
-export async function closeStream(stream: SiteStream, seen: SeenStream, token: string): Attempt<SeenStream> {
+export async function closeStream(stream: SiteStream, seen: SeenStream, token: string): HandoverAttempt<SeenStream> {
   const wasClosed = isClosed(textsIn(seen.settings['subjects']));
   const closed = wasClosed ? seen.settings : closedSettings(seen.settings, token);
   const updated = wasClosed ? null : await stream.update(closed);

@@ -23,8 +23,8 @@ import { batchBytes, scanLeader } from '../messages/scan-forward';
 import { sequenceAt } from '../messages/sequence-at';
 import { digestsOf, endOf } from './compare';
 import { digestAsDelivered, digested } from './read-digests';
-import { done, failedRequest, type Attempt } from './site-stream';
-import { tally, type Step, type StepContext } from './step';
+import { done, failedRequest, type HandoverAttempt } from './site-stream';
+import { tally, type Step, type HandoverContext } from './step';
 
 const recoveredHeader = 'Conclave-Recovered';
 /** Each takes about 200 bytes of the service's memory. */
@@ -41,7 +41,10 @@ interface Sought {
 }
 
 /** The origin's first sequence that the promoted stream may lack. A crash can have made the origin reuse earlier ones. */
-export async function firstUnshared(deps: PipelineDeps, { origin, sequence, time }: FailoverMark): Attempt<number> {
+export async function firstUnshared(
+  deps: PipelineDeps,
+  { origin, sequence, time }: FailoverMark,
+): HandoverAttempt<number> {
   const later = await sequenceAt(
     deps,
     { stream: origin, time: serverMs(Math.floor(time) + 2) },
@@ -71,7 +74,7 @@ export const recoverMessages: Step = async (context) => {
 };
 
 /** The origin's sequences whose messages the promoted stream has already. Each of its messages stands for one at most. */
-async function findHeld(context: StepContext, first: number, promoted: SeenStream, shared: number) {
+async function findHeld(context: HandoverContext, first: number, promoted: SeenStream, shared: number) {
   const sought = new Map<number, Sought[]>();
   const seek = (digest: number, one: Sought) => sought.get(digest)?.push(one) ?? sought.set(digest, [one]);
   let count = 0;
@@ -102,7 +105,11 @@ async function findHeld(context: StepContext, first: number, promoted: SeenStrea
   return ok(held);
 }
 
-async function eachMessage(context: StepContext, first: number, take: (message: StoredMessage) => Attempt): Attempt {
+async function eachMessage(
+  context: HandoverContext,
+  first: number,
+  take: (message: StoredMessage) => HandoverAttempt,
+): HandoverAttempt {
   const { deps, from, record, signal, report } = context;
   for (let next = first; next <= record.lastSeq;) {
     const request = { from: next, upTo: record.lastSeq, filter: '', maxMessages: 500, maxBytes: batchBytes };
@@ -119,7 +126,7 @@ async function eachMessage(context: StepContext, first: number, take: (message: 
   return done;
 }
 
-function recoveredHeaders({ from }: StepContext, message: StoredMessage): HeaderLines {
+function recoveredHeaders({ from }: HandoverContext, message: StoredMessage): HeaderLines {
   const id = headerValue(message, 'Nats-Msg-Id');
   return [
     ...ownHeaders(message),
@@ -128,7 +135,7 @@ function recoveredHeaders({ from }: StepContext, message: StoredMessage): Header
   ];
 }
 
-async function recover(context: StepContext, message: StoredMessage, promoted: SeenStream) {
+async function recover(context: HandoverContext, message: StoredMessage, promoted: SeenStream) {
   const { deps, to } = context;
   const { subject, body } = message;
   if (keepsLatest(promoted)) {

@@ -6,15 +6,15 @@ import { err, ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import type { ComparedRange, DigestedMessage } from '../verification/reader';
 import { digestWindow } from './read-digests';
-import { done, failedRequest, forEach, type Attempt, type SiteStream } from './site-stream';
-import { tally, type StepContext } from './step';
+import { done, failedRequest, forEach, type HandoverAttempt, type SiteStream } from './site-stream';
+import { tally, type HandoverContext } from './step';
 
 /** Up to so many sequences are read from the leader sooner than a consumer is created. */
 const fewSequences = 200;
 /** A follower may be a moment behind, and a message may expire a moment apart, so a difference must last. */
 const maxLooks = 5;
 
-export interface Comparison extends ComparedRange {
+export interface CopyComparison extends ComparedRange {
   readonly original: SeenStream;
   readonly copy: SeenStream;
   /** Otherwise only the copy's leader is read. A work queue can only be read there. */
@@ -27,7 +27,7 @@ export async function digestsOf(
   { settings, servers }: SeenStream,
   range: ComparedRange,
   replica?: ServerName,
-): Attempt<readonly DigestedMessage[]> {
+): HandoverAttempt<readonly DigestedMessage[]> {
   const { clock, signal, ms } = stream.patience;
   const isFew = replica === undefined && range.to - range.from < fewSequences;
   const maxInactivity = Number(objectIn(settings['consumer_limits'])['inactive_threshold'] ?? 0) / 1e6;
@@ -51,7 +51,7 @@ export function endOf(range: ComparedRange, windows: readonly (readonly Digested
 }
 
 /** Proves that the copy has each message of the range, with its sequence, time, subject, headers and body. */
-export async function compare(context: StepContext, comparison: Comparison): Attempt {
+export async function compare(context: HandoverContext, comparison: CopyComparison): HandoverAttempt {
   let looks = 0;
   for (let from = comparison.from; from <= comparison.to;) {
     const window = await compareWindow(context, { ...comparison, from });
@@ -69,7 +69,7 @@ export async function compare(context: StepContext, comparison: Comparison): Att
   return done;
 }
 
-async function compareWindow({ from, to }: StepContext, comparison: Comparison) {
+async function compareWindow({ from, to }: HandoverContext, comparison: CopyComparison) {
   const { original, copy, withFollowers } = comparison;
   const isEach = withFollowers && copy.servers.length > 1 && copy.settings['retention'] === 'limits';
   // The copy is read first. What a limit has removed from it by then has been removed from the original too.
@@ -104,7 +104,7 @@ function equalPrefix(originals: readonly DigestedMessage[], copies: readonly Dig
 }
 
 /** A mirror does not follow deletions and purges, so what was removed from the original meanwhile is removed here. */
-export async function removeExtras({ from, to, record }: StepContext): Attempt {
+export async function removeExtras({ from, to, record }: HandoverContext): HandoverAttempt {
   const [original, copy] = [await from.look(), await to.look()];
   if (!original.ok) return original;
   if (!copy.ok) return copy;

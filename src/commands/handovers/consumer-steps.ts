@@ -17,8 +17,8 @@ import {
 import { ownSettings, settingsIn, textsIn, without } from '../../domain/handovers/settings';
 import { ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
-import { done, forEach, type Attempt, type SiteStream } from './site-stream';
-import { tally, type Step, type StepContext } from './step';
+import { done, forEach, type HandoverAttempt, type SiteStream } from './site-stream';
+import { tally, type Step, type HandoverContext } from './step';
 
 /** For how long applications may acknowledge what they have already been given (ms). */
 const ackTime: DurationMs = 10_000;
@@ -36,7 +36,7 @@ export const pauseConsumers: Step = async (context) => {
 };
 
 /** Notes and pauses all durable consumers. Resolves with whether they had been paused, and have nothing outstanding. */
-export async function holdConsumers({ from, record, save, note }: StepContext): Attempt<boolean> {
+export async function holdConsumers({ from, record, save, note }: HandoverContext): HandoverAttempt<boolean> {
   const listed = await from.consumers();
   if (!listed.ok) return listed;
   const durables = listed.value.filter(isDurable);
@@ -61,10 +61,11 @@ function settingsBeforeHold(consumer: SeenConsumer): string {
   return jsonText(ownSettings(without(consumer.settings, isHeld(consumer) ? ['pause_until'] : [])));
 }
 
-const carriedBy = ({ record }: StepContext) => record.consumers.filter(({ name }) => !record.untouched.includes(name));
+const carriedBy = ({ record }: HandoverContext) =>
+  record.consumers.filter(({ name }) => !record.untouched.includes(name));
 
 /** Takes the consumers' names on a new copy, so that an application that starts meanwhile does not read it from the start. */
-export function reserveConsumers(context: StepContext): Attempt {
+export function reserveConsumers(context: HandoverContext): HandoverAttempt {
   const stream = settingsIn(context.record.wanted);
   return forEach(carriedBy(context), async ({ name, settings }) => {
     const found = await context.to.consumer(name);
@@ -89,7 +90,10 @@ export const placeConsumers: Step = async (context) => {
   return outcome;
 };
 
-async function place(context: StepContext, { name, settings: text, floor: reached }: KeptConsumer): Attempt {
+async function place(
+  context: HandoverContext,
+  { name, settings: text, floor: reached }: KeptConsumer,
+): HandoverAttempt {
   const { to, record } = context;
   const stream = settingsIn(record.wanted);
   const settings = heldSettings(settingsIn(text), stream);
@@ -114,17 +118,17 @@ async function place(context: StepContext, { name, settings: text, floor: reache
 
 /** A consumer is created with its own settings if it starts at the first message, or can be reset afterwards. */
 function createIfUsable(
-  { to, record }: StepContext,
+  { to, record }: HandoverContext,
   name: string,
   settings: JsonObject,
   startsAtFirst: boolean,
-): Attempt {
+): HandoverAttempt {
   const isUsable = startsAtFirst || (record.canReset && isResettable(settings));
   return isUsable ? to.createConsumer(name, settings) : Promise.resolve(done);
 }
 
 /** A consumer of a work queue starts at the first message, so the queue must not hold those that it has processed. */
-function removeAcknowledged({ to, record }: StepContext, consumer: JsonObject, floor: number): Attempt {
+function removeAcknowledged({ to, record }: HandoverContext, consumer: JsonObject, floor: number): HandoverAttempt {
   const wasQueue = record.kind === 'convert' && settingsIn(record.old)['retention'] === 'workqueue';
   return forEach(wasQueue ? [] : filtersOf(consumer), (filter) => to.purge(filter, floor + 1));
 }
@@ -137,7 +141,7 @@ export const resumeConsumers: Step = async (context) => {
 };
 
 /** Ends the handover's pause. A consumer that a person had paused stays so, for as long as that was meant to last. */
-export function releaseConsumers(stream: SiteStream, consumers: readonly KeptConsumer[]): Attempt {
+export function releaseConsumers(stream: SiteStream, consumers: readonly KeptConsumer[]): HandoverAttempt {
   return forEach(consumers, ({ name, settings }) => {
     const [until] = textsIn(settingsIn(settings)['pause_until']);
     return stream.changeConsumer('PAUSE', name, until === undefined ? {} : { pause_until: until });

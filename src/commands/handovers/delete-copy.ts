@@ -2,11 +2,11 @@ import { closedSubject } from '../../domain/handovers/closed-subject';
 import { isMadeBy, takesWrites } from '../../domain/handovers/settings';
 import { err } from '../../lib/result';
 import { namesReply } from '../../wire/ops/handover';
-import { done, type Attempt } from './site-stream';
-import { closingToken, type StepContext } from './step';
+import { done, type HandoverAttempt } from './site-stream';
+import { closingToken, type HandoverContext } from './step';
 
 /** Deletes the copy of the current leg, if this handover has made it and it has never taken writes. */
-export async function deleteCopy({ from, to, record }: StepContext): Attempt {
+export async function deleteCopy({ from, to, record }: HandoverContext): HandoverAttempt {
   // The copy is read first, because a mirror follows an original that takes writes.
   const [copy, original] = [await to.find(), await from.look()];
   if (!original.ok) return original;

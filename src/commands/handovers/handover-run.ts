@@ -11,16 +11,16 @@ import { actingFor } from '../audited';
 import type { PipelineDeps } from '../deps';
 import { mirrorAgain, recoverMessages } from './come-back-steps';
 import { pauseConsumers, placeConsumers, resumeConsumers } from './consumer-steps';
-import type { Site } from './site';
-import { done, SiteStream, type Attempt } from './site-stream';
+import type { HandoverSite } from './site';
+import { done, SiteStream, type HandoverAttempt } from './site-stream';
 import { copyBySnapshot } from './snapshot-step';
-import type { Step, StepContext } from './step';
+import type { Step, HandoverContext } from './step';
 import { closeOriginal, copyByMirror, deleteOriginal, detachMirror, openCopy, verifyCopy } from './stream-steps';
 import { reopen, takeBack } from './take-back';
 
 export interface HandoverHost {
   readonly deps: PipelineDeps;
-  readonly siteOf: (cluster: string | null) => Site;
+  readonly siteOf: (cluster: string | null) => HandoverSite;
   /** Resolves with whether the record is on disk. */
   readonly save: (record: HandoverRecord) => Promise<boolean>;
   readonly onChange: () => void;
@@ -74,7 +74,7 @@ export class HandoverRun {
   }
 
   /** Resolves once the handover is in the audit log and on disk, and goes on from there. */
-  async start(): Attempt {
+  async start(): HandoverAttempt {
     const entry = this.#openEntry(this.#record.person);
     const reason = await entry.refusal;
     const saved =
@@ -148,7 +148,7 @@ export class HandoverRun {
     if (!this.#isStopped) await this.#save({ state: 'stopped', trouble });
   }
 
-  async #take(step: Step): Attempt {
+  async #take(step: Step): HandoverAttempt {
     this.#step = new AbortController();
     const { deps, siteOf, onChange } = this.host;
     const leg = this.#record.legs[currentLeg(this.#record)];
@@ -156,7 +156,7 @@ export class HandoverRun {
     const { signal } = this.#step;
     const waiting = { clock: deps.clock, signal, ms: patience };
     const current = () => this.#record;
-    const context: StepContext = {
+    const context: HandoverContext = {
       deps,
       signal,
       get record() {
@@ -181,7 +181,7 @@ export class HandoverRun {
     this.host.onChange();
   }
 
-  async #save(change: Partial<HandoverRecord>): Attempt {
+  async #save(change: Partial<HandoverRecord>): HandoverAttempt {
     this.#note(change);
     return !this.#isStopped && (await this.host.save(this.#record)) ? done : err({ kind: 'notSaved' });
   }

@@ -12,7 +12,7 @@ import type {
   ConversionChoices,
   FailoverChoices,
   HandoverChoices,
-  StreamEnd,
+  StreamInCluster,
 } from '../../domain/handovers/handover';
 import type { OriginNote } from '../../domain/handovers/origin-note';
 import { isSince, refusedPlan, type OrderedPlan } from '../../domain/handovers/plan';
@@ -26,12 +26,12 @@ import { namesReply } from '../../wire/ops/handover';
 import type { PipelineDeps } from '../deps';
 import { getMessage } from '../messages/message';
 import { firstUnshared } from './come-back-steps';
-import type { Site } from './site';
-import { failedRequest, SiteStream, type Attempt } from './site-stream';
+import type { HandoverSite } from './site';
+import { failedRequest, SiteStream, type HandoverAttempt } from './site-stream';
 
 export interface PlanHost {
   readonly deps: PipelineDeps;
-  readonly siteOf: (cluster: string | null) => Site;
+  readonly siteOf: (cluster: string | null) => HandoverSite;
   /** The links into and out of a stream. */
   readonly linksOf: (stream: StreamKey) => readonly CopyBalance[];
   readonly noteOf: (mirror: StreamKey) => OriginNote | undefined;
@@ -42,12 +42,12 @@ export interface PlanHost {
 /** A person is waiting, so a request is repeated only briefly (ms). */
 const patience: DurationMs = 1000;
 
-export function readPlan(host: PlanHost, choices: HandoverChoices): Attempt<OrderedPlan> {
+export function readPlan(host: PlanHost, choices: HandoverChoices): HandoverAttempt<OrderedPlan> {
   if (choices.kind === 'convert') return readConversion(host, choices);
   return choices.kind === 'failOver' ? readFailover(host, choices) : readComeBack(host, choices);
 }
 
-function streamAt({ deps, siteOf }: PlanHost, { cluster, stream }: StreamEnd): SiteStream {
+function streamAt({ deps, siteOf }: PlanHost, { cluster, stream }: StreamInCluster): SiteStream {
   return new SiteStream(siteOf(cluster), stream, {
     clock: deps.clock,
     signal: new AbortController().signal,
@@ -61,7 +61,7 @@ function copiesOf({ linksOf }: PlanHost, stream: StreamKey): readonly string[] {
   return linksOf(stream).flatMap((link) => (link.upstream === stream ? streamPlace(link.stream).name : []));
 }
 
-async function readConversion(host: PlanHost, choices: ConversionChoices): Attempt<OrderedPlan> {
+async function readConversion(host: PlanHost, choices: ConversionChoices): HandoverAttempt<OrderedPlan> {
   const [from, to] = [own(host, choices.stream), streamAt(host, choices.to)];
   if (!isAssetName(to.place.name) || !isSendable(to.place.name)) return ok(refusedPlan('badName'));
   // Under traffic, a follower is reported as behind now and then.
@@ -100,7 +100,7 @@ async function readConversion(host: PlanHost, choices: ConversionChoices): Attem
 }
 
 /** The streams in the same account and domain that listen on any of these subjects. */
-async function listenersOf(stream: SiteStream, subjects: readonly string[]): Attempt<readonly string[]> {
+async function listenersOf(stream: SiteStream, subjects: readonly string[]): HandoverAttempt<readonly string[]> {
   const names = new Set<string>();
   for (const subject of subjects.filter(isSubject)) {
     const listed = await stream.read(['STREAM', 'NAMES'], { subject }, namesReply);
@@ -110,7 +110,7 @@ async function listenersOf(stream: SiteStream, subjects: readonly string[]): Att
   return ok([...names]);
 }
 
-async function quotaOf(stream: SiteStream, { storage, replicas }: ConversionChoices): Attempt<number | null> {
+async function quotaOf(stream: SiteStream, { storage, replicas }: ConversionChoices): HandoverAttempt<number | null> {
   const info = await stream.read(['INFO'], null, accountInfoReply);
   if (!info.ok) return info;
   const limits = info.value.tiers.find(({ tier }) => tier === null || tier === `R${String(replicas)}`);
@@ -122,7 +122,7 @@ async function quotaOf(stream: SiteStream, { storage, replicas }: ConversionChoi
   );
 }
 
-async function readFailover(host: PlanHost, choices: FailoverChoices): Attempt<OrderedPlan> {
+async function readFailover(host: PlanHost, choices: FailoverChoices): HandoverAttempt<OrderedPlan> {
   const stream = own(host, choices.stream);
   const link = host.linksOf(stream.key).find((one) => one.stream === stream.key);
   const note = host.noteOf(stream.key);
@@ -171,7 +171,7 @@ async function reachOrigin(origin: SiteStream): Promise<KnownOrigin | null> {
   };
 }
 
-async function readComeBack(host: PlanHost, choices: ComeBackChoices): Attempt<OrderedPlan> {
+async function readComeBack(host: PlanHost, choices: ComeBackChoices): HandoverAttempt<OrderedPlan> {
   const stream = own(host, choices.stream);
   const promoted = await stream.look();
   if (!promoted.ok) return promoted;

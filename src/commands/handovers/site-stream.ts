@@ -13,9 +13,9 @@ import type { Family } from '../../wire/decoded';
 import { streamReply } from '../../wire/ops/change';
 import { seenConsumerReply, seenConsumersReply, seenStreamReply } from '../../wire/ops/handover';
 import { isRefusal, refusalOf, type errorCodes, type Queried } from '../account/api-request';
-import type { Site } from './site';
+import type { HandoverSite } from './site';
 
-export type Attempt<Value = null> = Promise<Result<Value, HandoverTrouble>>;
+export type HandoverAttempt<Value = null> = Promise<Result<Value, HandoverTrouble>>;
 
 export interface Patience {
   readonly clock: Pick<Clock, 'now' | 'after'>;
@@ -49,7 +49,7 @@ export class SiteStream {
   readonly place: StreamAddress;
 
   constructor(
-    readonly site: Site,
+    readonly site: HandoverSite,
     readonly key: StreamKey,
     readonly patience: Patience,
   ) {
@@ -57,7 +57,7 @@ export class SiteStream {
   }
 
   /** `null`: there is no such stream. */
-  async find(): Attempt<SeenStream | null> {
+  async find(): HandoverAttempt<SeenStream | null> {
     const found = await this.#patiently(async () => {
       const seen = await this.once(['STREAM', 'INFO', this.place.name], '', seenStreamReply);
       return seen.ok && seen.value === null ? err({ kind: 'silent' }) : seen;
@@ -65,38 +65,38 @@ export class SiteStream {
     return !found.ok && isRefused(found.error, 'streamNotFound') ? ok(null) : found;
   }
 
-  async look(): Attempt<SeenStream> {
+  async look(): HandoverAttempt<SeenStream> {
     const found = await this.find();
     if (!found.ok) return found;
     return found.value === null ? err({ kind: 'streamGone' }) : ok(found.value);
   }
 
-  create(settings: JsonObject): Attempt {
+  create(settings: JsonObject): HandoverAttempt {
     return this.change(['STREAM', 'CREATE', this.place.name], settings);
   }
 
-  update(settings: JsonObject): Attempt {
+  update(settings: JsonObject): HandoverAttempt {
     return this.change(['STREAM', 'UPDATE', this.place.name], settings);
   }
 
-  async delete(): Attempt {
+  async delete(): HandoverAttempt {
     const deleted = await this.change(['STREAM', 'DELETE', this.place.name], null);
     return !deleted.ok && isRefused(deleted.error, 'streamNotFound') ? done : deleted;
   }
 
   /** Removes the messages on these subjects below a sequence. */
-  purge(filter: string, below: number): Attempt {
+  purge(filter: string, below: number): HandoverAttempt {
     // Servers take a sequence of 0 or 1 as none, and would then remove all.
     if (below <= 1) return Promise.resolve(done);
     return this.change(['STREAM', 'PURGE', this.place.name], { seq: below, ...(filter !== '>' && { filter }) });
   }
 
-  async deleteMessage(seq: number): Attempt {
+  async deleteMessage(seq: number): HandoverAttempt {
     const deleted = await this.change(['STREAM', 'MSG', 'DELETE', this.place.name], { seq, no_erase: true });
     return !deleted.ok && isRefused(deleted.error, 'sequenceNotFound', 'messageNotDeleted') ? done : deleted;
   }
 
-  async consumers(): Attempt<readonly SeenConsumer[]> {
+  async consumers(): HandoverAttempt<readonly SeenConsumer[]> {
     const listed = await this.#patiently(async () => {
       const all: SeenConsumer[] = [];
       for (let offset = 0; ;) {
@@ -113,26 +113,26 @@ export class SiteStream {
   }
 
   /** `null`: there is no such consumer. */
-  async consumer(name: string): Attempt<SeenConsumer | null> {
+  async consumer(name: string): HandoverAttempt<SeenConsumer | null> {
     const found = await this.read(['CONSUMER', 'INFO', this.place.name, name], null, seenConsumerReply);
     return !found.ok && isRefused(found.error, 'consumerNotFound') ? ok(null) : found;
   }
 
-  createConsumer(name: string, config: JsonObject): Attempt {
+  createConsumer(name: string, config: JsonObject): HandoverAttempt {
     return this.change(['CONSUMER', 'CREATE', this.place.name, name], { stream_name: this.place.name, config });
   }
 
   /** It counts as done if the consumer is gone. */
-  async changeConsumer(verb: 'DELETE' | 'PAUSE' | 'RESET', name: string, body: JsonObject | null): Attempt {
+  async changeConsumer(verb: 'DELETE' | 'PAUSE' | 'RESET', name: string, body: JsonObject | null): HandoverAttempt {
     const changed = await this.change(['CONSUMER', verb, this.place.name, name], body);
     return !changed.ok && isRefused(changed.error, 'consumerNotFound') ? done : changed;
   }
 
-  read<Value>(tokens: readonly string[], body: Json, family: Family<Value>): Attempt<Value> {
+  read<Value>(tokens: readonly string[], body: Json, family: Family<Value>): HandoverAttempt<Value> {
     return this.#patiently(() => this.once(tokens, textOf(body), family));
   }
 
-  async change(tokens: readonly string[], body: Json): Attempt {
+  async change(tokens: readonly string[], body: Json): HandoverAttempt {
     const changed = await this.#patiently(() => this.once(tokens, textOf(body), streamReply, true));
     return changed.ok ? done : changed;
   }
@@ -149,7 +149,7 @@ export class SiteStream {
     isReached: (seen: SeenStream) => boolean,
     trouble: HandoverTrouble,
     progressOf: (seen: SeenStream) => number = () => 0,
-  ): Attempt<SeenStream> {
+  ): HandoverAttempt<SeenStream> {
     const { clock, signal, ms } = this.patience;
     let latest = { progress: -1, at: clock.now() };
     for (let wait = 5; ; wait = Math.min(500, 1.5 * wait)) {
@@ -162,11 +162,11 @@ export class SiteStream {
     }
   }
 
-  settled(): Attempt<SeenStream> {
+  settled(): HandoverAttempt<SeenStream> {
     return this.until(({ isSettled }) => isSettled, { kind: 'replicasBehind' });
   }
 
-  async #patiently<Value>(send: () => Queried<Value>): Attempt<Value> {
+  async #patiently<Value>(send: () => Queried<Value>): HandoverAttempt<Value> {
     const { clock, signal, ms } = this.patience;
     const until = clock.now() + ms;
     while (!signal.aborted) {
@@ -182,7 +182,7 @@ export class SiteStream {
 const textOf = (body: Json) => (body === null ? '' : jsonText(body));
 
 /** Works on so many items at a time, and starts no more after the first trouble. */
-export async function forEach<Item>(items: readonly Item[], work: (item: Item) => Attempt): Attempt {
+export async function forEach<Item>(items: readonly Item[], work: (item: Item) => HandoverAttempt): HandoverAttempt {
   const parallel = 16;
   for (let at = 0; at < items.length; at += parallel) {
     const failed = (await Promise.all(items.slice(at, at + parallel).map(work))).find((one) => !one.ok);

@@ -3,7 +3,7 @@ import { approximate, type Count, type Limit } from '../../domain/base/count';
 import type { AccountId } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { lowestVersion, parseVersion } from '../../domain/base/version';
-import type { Destination } from '../../domain/handovers/handover';
+import type { DestinationAccount } from '../../domain/handovers/handover';
 import type { DomainFacts } from '../../domain/handovers/plan';
 import type { HeaderLines } from '../../domain/publishing/publish';
 import { err, ok } from '../../lib/result';
@@ -33,13 +33,13 @@ export interface SiteMessage {
  * All that a handover asks of a cluster. Arguments and results are plain data, because another of the service's clusters
  * runs in another thread.
  */
-export interface Site {
+export interface HandoverSite {
   readonly request: (api: ApiAddress, request: ApiRequest) => Queried<Uint8Array>;
   /** Publishes once, and resolves with the reply. */
   readonly publish: (account: AccountId, message: SiteMessage, deadline: DurationMs) => Queried<Uint8Array>;
   readonly digests: (request: DigestRequest) => Tried<readonly DigestedMessage[]>;
   readonly facts: (api: ApiAddress) => Promise<DomainFacts>;
-  readonly destinations: () => Promise<readonly Omit<Destination, 'cluster'>[]>;
+  readonly destinations: () => Promise<readonly Omit<DestinationAccount, 'cluster'>[]>;
   /** Notes in this cluster's audit log what a handover in another does here. `false`: the log does not take it. */
   readonly audit: (person: string, operation: AuditedOperation) => Promise<boolean>;
 }
@@ -47,7 +47,7 @@ export interface Site {
 /** A new group has to elect the leader that responds to a change, and a list waits 4 s for silent consumers (ms). */
 const deadlines = { read: 2000, list: 6000, change: 8000 };
 
-export function siteOf(deps: PipelineDeps): Site {
+export function siteOf(deps: PipelineDeps): HandoverSite {
   return {
     async request({ account, domain }, { tokens, body, isChange }) {
       const own = ownConnection(deps, account);
@@ -103,7 +103,7 @@ function factsOf(deps: PipelineDeps, { account, domain }: ApiAddress): DomainFac
   };
 }
 
-function destinationsOf(deps: PipelineDeps): readonly Omit<Destination, 'cluster'>[] {
+function destinationsOf(deps: PipelineDeps): readonly Omit<DestinationAccount, 'cluster'>[] {
   const model = deps.model();
   const domains = new Set(
     [...(model?.servers.values() ?? [])].flatMap((one) => (one.jetstream === false ? [] : one.domain)),

@@ -15,8 +15,8 @@ import { refusalOf } from '../account/api-request';
 import { ownConnection } from '../account/own-connection';
 import { reserveConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
-import { done, failedRequest, type Attempt, type SiteStream } from './site-stream';
-import { closingToken, isLastLeg, settingsOfLeg, type Step, type StepContext } from './step';
+import { done, failedRequest, type HandoverAttempt, type SiteStream } from './site-stream';
+import { closingToken, isLastLeg, settingsOfLeg, type Step, type HandoverContext } from './step';
 
 const chunkSize = 128 * 1024;
 /** A transfer ends with its leader, and a restore right after a deletion of its name sometimes fails. */
@@ -41,7 +41,7 @@ export const copyBySnapshot: Step = async (context) => {
   }
 };
 
-async function transfer(context: StepContext, original: SeenStream): Attempt {
+async function transfer(context: HandoverContext, original: SeenStream): HandoverAttempt {
   const { deps, from, to, record, signal, report } = context;
   const { account, domain, name } = from.place;
   const [own, prefix] = [ownConnection(deps, account), deps.apiPrefix(account, domain)];
@@ -79,7 +79,7 @@ async function transfer(context: StepContext, original: SeenStream): Attempt {
 /** Sends the chunks of a restore in order. An empty one ends it. After a failure, nothing more is sent. */
 class Upload {
   readonly #serial = new Serial();
-  #outcome: Awaited<Attempt> = done;
+  #outcome: Awaited<HandoverAttempt> = done;
   #bytes = 0;
 
   constructor(
@@ -88,18 +88,18 @@ class Upload {
     private readonly report: (bytes: number) => void,
   ) {}
 
-  send(chunk: Uint8Array, deadline: DurationMs): Attempt {
+  send(chunk: Uint8Array, deadline: DurationMs): HandoverAttempt {
     return this.#serial.run(
       async () => (this.#outcome = this.#outcome.ok ? await this.#send(chunk, deadline) : this.#outcome),
     );
   }
 
-  async sent(): Attempt {
+  async sent(): HandoverAttempt {
     await this.#serial.idle();
     return this.#outcome;
   }
 
-  async #send(chunk: Uint8Array, deadline: DurationMs): Attempt {
+  async #send(chunk: Uint8Array, deadline: DurationMs): HandoverAttempt {
     const { site, place, patience } = this.to;
     // A copy of its own, because a message port would clone the whole buffer that the chunk is part of.
     const message = { subject: this.subject, headers: [], body: new Uint8Array(chunk) };

@@ -5,10 +5,10 @@ import type { HandoverTally } from '../../domain/handovers/handover';
 import type { HandoverRecord } from '../../domain/handovers/record';
 import { provisionalSettings, settingsIn, temporarySettings } from '../../domain/handovers/settings';
 import type { PipelineDeps } from '../deps';
-import type { Attempt, SiteStream } from './site-stream';
+import type { HandoverAttempt, SiteStream } from './site-stream';
 
 /** What a step works with. A step may be begun any number of times, and so looks at the streams before it changes them. */
-export interface StepContext {
+export interface HandoverContext {
   readonly deps: PipelineDeps;
   readonly signal: AbortSignal;
   readonly record: HandoverRecord;
@@ -18,13 +18,13 @@ export interface StepContext {
   /** Changes the record. It is saved when the step ends. */
   readonly note: (change: Partial<HandoverRecord>) => void;
   /** The same, for what must be on disk before the step goes on. */
-  readonly save: (change: Partial<HandoverRecord>) => Attempt;
+  readonly save: (change: Partial<HandoverRecord>) => HandoverAttempt;
   readonly report: (done: number, of: number) => void;
 }
 
-export type Step = (context: StepContext) => Attempt;
+export type Step = (context: HandoverContext) => HandoverAttempt;
 
-export function tally({ record, note }: StepContext, change: Partial<HandoverTally>): void {
+export function tally({ record, note }: HandoverContext, change: Partial<HandoverTally>): void {
   note({ tally: { ...record.tally, ...change } });
 }
 

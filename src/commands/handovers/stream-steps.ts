@@ -20,8 +20,8 @@ import { closeStream } from './close-stream';
 import { compare, removeExtras } from './compare';
 import { holdConsumers, reserveConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
-import { done, type Attempt } from './site-stream';
-import { closingToken, isLastLeg, settingsOfLeg, tally, type Step, type StepContext } from './step';
+import { done, type HandoverAttempt } from './site-stream';
+import { closingToken, isLastLeg, settingsOfLeg, tally, type Step, type HandoverContext } from './step';
 
 /** A stream is closed once this few messages are left to compare, or after so many rounds that did not get there. */
 const smallTail = 200;
@@ -50,9 +50,9 @@ export const copyByMirror: Step = async (context) => {
 
 /** Waits until the copy has the last sequence that the original had. */
 async function caughtUp(
-  { deps, from, to, report }: StepContext,
+  { deps, from, to, report }: HandoverContext,
   { firstSeq, lastSeq }: SeenStream,
-): Attempt<SeenStream> {
+): HandoverAttempt<SeenStream> {
   const progressOf = (copy: SeenStream) => {
     report(Math.max(0, copy.lastSeq + 1 - firstSeq), lastSeq + 1 - firstSeq);
     return copy.lastSeq;
@@ -64,7 +64,11 @@ async function caughtUp(
 }
 
 /** Compares what has been stored since the last comparison. */
-async function compareRest(context: StepContext, original: SeenStream, withFollowers: boolean): Attempt<SeenStream> {
+async function compareRest(
+  context: HandoverContext,
+  original: SeenStream,
+  withFollowers: boolean,
+): HandoverAttempt<SeenStream> {
   const copy = await caughtUp(context, original);
   if (!copy.ok) return copy;
   const from = Math.max(context.record.verifiedTo + 1, original.firstSeq, 1);
@@ -153,7 +157,7 @@ export const openCopy: Step = async (context) => {
   return record.hasExtras ? removeExtras(context) : done;
 };
 
-async function stillClosed({ from, record }: StepContext): Attempt {
+async function stillClosed({ from, record }: HandoverContext): HandoverAttempt {
   const original = await from.look();
   if (!original.ok) return original;
   const { settings, lastSeq } = original.value;

@@ -4,11 +4,11 @@ import {
   handoverControls,
   retentions,
   storages,
-  type Destination,
+  type DestinationAccount,
   type Handover,
   type HandoverChoices,
   type HandoverTrouble,
-  type StreamEnd,
+  type StreamInCluster,
 } from '../../domain/handovers/handover';
 import type { HandoverPlan, StartRefusal } from '../../domain/handovers/plan';
 import type { Result } from '../../lib/result';
@@ -23,7 +23,7 @@ export const handingOver = ofCluster('operator');
 const choices = byKind<HandoverChoices>({
   convert: {
     stream,
-    to: shape<StreamEnd>({ cluster: v.nullable(text), stream }),
+    to: shape<StreamInCluster>({ cluster: v.nullable(text), stream }),
     storage: v.picklist(storages),
     retention: v.picklist(retentions),
     replicas: v.pipe(upTo(5), v.minValue(1)),
@@ -42,7 +42,7 @@ export const handoversContract = {
   handoverDestinations: operation({
     access: handingOver,
     args: v.null(),
-    value: typed<readonly Destination[]>(),
+    value: typed<readonly DestinationAccount[]>(),
     audit: 'readsOnly',
   }),
   planHandover: operation({

@@ -7,14 +7,14 @@ import type { AccountId, DomainName, StreamKey } from '../base/ids';
 import type { DurationMs, LocalMs } from '../base/time';
 
 /** A stream in one of the service's clusters. */
-export interface StreamEnd {
+export interface StreamInCluster {
   /** The id of another cluster. `null`: the one that runs the handover. */
   readonly cluster: string | null;
   readonly stream: StreamKey;
 }
 
 /** An account that a stream can be moved to, because the service has a user of it. */
-export interface Destination {
+export interface DestinationAccount {
   readonly cluster: string | null;
   readonly domain: DomainName;
   readonly account: AccountId;
@@ -29,7 +29,7 @@ export const comeBackStages = ['close', 'recover', 'mirror'] as const;
 export interface ConversionChoices {
   readonly kind: 'convert';
   readonly stream: StreamKey;
-  readonly to: StreamEnd;
+  readonly to: StreamInCluster;
   readonly storage: (typeof storages)[number];
   readonly retention: (typeof retentions)[number];
   readonly replicas: number;
@@ -61,8 +61,8 @@ export interface HandoverTask {
 
 /** One stream gives, and another takes. A conversion that keeps the name has two legs, by way of a temporary stream. */
 export interface Leg {
-  readonly from: StreamEnd;
-  readonly to: StreamEnd;
+  readonly from: StreamInCluster;
+  readonly to: StreamInCluster;
 }
 
 export const stepNames = [

@@ -6,7 +6,7 @@ import { jsonText } from '../config/schema/json-text';
 import { floorOfSeen, isDurable, isResettable, type SeenConsumer } from './consumers';
 import { conversionObstacles } from './conversion-obstacles';
 import { conversionSteps } from './course';
-import type { ConversionChoices, Leg, StreamEnd } from './handover';
+import type { ConversionChoices, Leg, StreamInCluster } from './handover';
 import {
   isSince,
   remarksOf,
@@ -56,7 +56,7 @@ const snapshotSpeed = { bytes: 10_000, messages: 2 };
 
 /** A stream cannot be renamed, so one that keeps its name and its place goes through a temporary stream. */
 export function legsOf({ stream, to }: ConversionChoices): readonly Leg[] {
-  const from: StreamEnd = { cluster: null, stream };
+  const from: StreamInCluster = { cluster: null, stream };
   if (to.cluster !== null || to.stream !== stream) return [{ from, to }];
   const { domain, account, name } = streamPlace(stream);
   const temporary = { cluster: null, stream: streamKey(domain, account, streamName(`${name}_CONVERTING`)) };

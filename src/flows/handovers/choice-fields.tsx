@@ -6,7 +6,7 @@ import {
   retentions,
   storages,
   type ConversionChoices,
-  type Destination,
+  type DestinationAccount,
   type FailoverChoices,
   type HandoverChoices,
 } from '../../domain/handovers/handover';
@@ -71,7 +71,7 @@ function SubjectsField({ choices, isNeeded, onChange }: FieldsProps<FailoverChoi
   );
 }
 
-const idOf = ({ cluster, domain, account }: Omit<Destination, 'accountName'>) =>
+const idOf = ({ cluster, domain, account }: Omit<DestinationAccount, 'accountName'>) =>
   JSON.stringify([cluster, domain, account]);
 
 function ConversionFields({ choices, onChange }: FieldsProps<ConversionChoices>) {
@@ -82,7 +82,7 @@ function ConversionFields({ choices, onChange }: FieldsProps<ConversionChoices>)
   const place = { ...streamPlace(choices.to.stream), cluster: choices.to.cluster };
   const moveTo = ({ cluster, domain, account, name }: typeof place) =>
     onChange({ ...choices, to: { cluster, stream: streamKey(domain, account, name) } });
-  const labelOf = ({ cluster, domain, accountName }: Destination) =>
+  const labelOf = ({ cluster, domain, accountName }: DestinationAccount) =>
     literal(
       [clusters.find(({ id }) => id === cluster)?.label ?? cluster, domain, accountName].filter(Boolean).join(' / '),
     );

@@ -1,4 +1,3 @@
-import { keepPreviousData } from '@tanstack/react-query';
 import { useState } from 'react';
 import type { DurationMs } from '../../domain/base/time';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
@@ -37,7 +36,7 @@ export function PlanDialog({ title, kind, stream, onStarted, onClose }: PlanDial
   const settled = useThrottled(choices, typingPause);
   const planning = useRequest('planHandover', settled, {
     refetchInterval: planPeriod,
-    placeholderData: keepPreviousData,
+    placeholderData: (earlier) => earlier,
   });
   const { data } = planning;
   const answer = data?.ok === true ? data.value : data;

@@ -1,8 +1,8 @@
 /** How a handover in one cluster's thread reaches another of the service's clusters. */
-import type { Site } from '../../commands/handovers/site';
+import type { HandoverSite } from '../../commands/handovers/site';
 import { err } from '../../lib/result';
 
-type Method = keyof Site;
+type Method = keyof HandoverSite;
 
 export interface SiteCall {
   readonly method: Method;
@@ -22,7 +22,7 @@ export const noOtherClusters: OtherClusters = {
 };
 
 /** What each method gives while its cluster is away. */
-const whileAway: { readonly [Name in Method]: Awaited<ReturnType<Site[Name]>> } = {
+const whileAway: { readonly [Name in Method]: Awaited<ReturnType<HandoverSite[Name]>> } = {
   request: err({ kind: 'notLive' }),
   publish: err({ kind: 'notLive' }),
   digests: err({ kind: 'noResponse' }),
@@ -31,10 +31,10 @@ const whileAway: { readonly [Name in Method]: Awaited<ReturnType<Site[Name]>> } 
   audit: false,
 };
 
-export function remoteSite(others: OtherClusters, cluster: string): Site {
+export function remoteSite(others: OtherClusters, cluster: string): HandoverSite {
   const remote =
     <Name extends Method>(method: Name) =>
-    async (...args: Parameters<Site[Name]>) =>
+    async (...args: Parameters<HandoverSite[Name]>) =>
       // oxlint-disable-next-line typescript/consistent-type-assertions -- the other side calls the method of this name
       ((await others.call(cluster, { method, args })) ?? whileAway[method]) as (typeof whileAway)[Name];
   return {
@@ -47,6 +47,6 @@ export function remoteSite(others: OtherClusters, cluster: string): Site {
   };
 }
 
-export function answerSiteCall(site: Site, { method, args }: SiteCall): unknown {
+export function answerSiteCall(site: HandoverSite, { method, args }: SiteCall): unknown {
   return Reflect.apply(site[method], undefined, args);
 }

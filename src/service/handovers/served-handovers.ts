@@ -2,7 +2,7 @@ import type { PipelineDeps } from '../../commands/deps';
 import { HandoverRun, type HandoverHost } from '../../commands/handovers/handover-run';
 import { readPlan, type PlanHost } from '../../commands/handovers/read-plan';
 import { siteOf } from '../../commands/handovers/site';
-import type { Attempt } from '../../commands/handovers/site-stream';
+import type { HandoverAttempt } from '../../commands/handovers/site-stream';
 import type { Ops } from '../../contract/contract';
 import { keepMapIdentity } from '../../domain/base/equality';
 import { accountInKey, type AccountId } from '../../domain/base/ids';
@@ -10,7 +10,7 @@ import { allOpenConnections, isLeafNode } from '../../domain/cluster/model/clien
 import type { ClusterModel } from '../../domain/cluster/model/cluster-model';
 import { likelyPullers } from '../../domain/cluster/model/likely-workers';
 import { isBeforeSwitch, isOver } from '../../domain/handovers/course';
-import type { Destination, Handover, HandoverChoices, Leg } from '../../domain/handovers/handover';
+import type { DestinationAccount, Handover, HandoverChoices, Leg } from '../../domain/handovers/handover';
 import { refusedPlan, type OrderedPlan } from '../../domain/handovers/plan';
 import { newRecord, type HandoverRecord } from '../../domain/handovers/record';
 import type { RunState } from '../../domain/runs/run';
@@ -147,13 +147,13 @@ export class ServedHandovers implements EngineModule {
     );
   }
 
-  async #destinations(host: Host, person: string): Promise<readonly Destination[]> {
+  async #destinations(host: Host, person: string): Promise<readonly DestinationAccount[]> {
     const clusters = [null, ...(await this.others.allowedTo(person))];
     const lists = await Promise.all(clusters.map((cluster) => host.siteOf(cluster).destinations()));
     return lists.flatMap((list, at) => list.map((one) => ({ ...one, cluster: clusters[at] ?? null })));
   }
 
-  async #plan(host: Host, choices: HandoverChoices, person: string): Attempt<OrderedPlan> {
+  async #plan(host: Host, choices: HandoverChoices, person: string): HandoverAttempt<OrderedPlan> {
     const cluster = choices.kind === 'convert' ? choices.to.cluster : null;
     const isAllowed = cluster === null || (await this.others.allowedTo(person)).includes(cluster);
     if (!isAllowed) return ok(refusedPlan('notAvailableThere'));

@@ -7,7 +7,7 @@ import { accountId, domainName, streamKey, streamName } from '../../domain/base/
 import type { ConversionChoices, Handover } from '../../domain/handovers/handover';
 import type { HandoverPlan } from '../../domain/handovers/plan';
 import type { HandoverLab } from './lab';
-import { ask, readAll, Traffic, workers, type Home, type ReadMessage } from './traffic';
+import { ask, readAll, Applications, workers, type Home, type ReadMessage } from './traffic';
 
 type Settings = Pick<ConversionChoices, 'storage' | 'retention'>;
 
@@ -24,7 +24,7 @@ let cases = 0;
 /** A stream under traffic, with a backlog and gaps, that is about to be converted. */
 export class Conversion {
   readonly name = `S${(cases += 1)}`;
-  readonly traffic = new Traffic(this.name.toLowerCase());
+  readonly traffic = new Applications(this.name.toLowerCase());
   readonly choices: ConversionChoices;
   readonly old: Home;
   readonly next: Home;

@@ -6,7 +6,7 @@ import { run } from '../../../scripts/setup/run.mjs';
 import { report } from '../bench-results';
 import { keyOf } from './conversion';
 import { startLab } from './lab';
-import { ask, Traffic } from './traffic';
+import { ask, Applications } from './traffic';
 
 const messageBytes = 4000;
 
@@ -19,7 +19,7 @@ it(
       home: { names: ['n1', 'n2', 'n3'], jetstream: 'max_file_store: 4294967296' },
     });
     const { home: cluster } = lab.clusters;
-    const traffic = new Traffic('big');
+    const traffic = new Applications('big');
     onTestFinished(() => traffic.stop().then(() => lab.dispose()));
     const client = await traffic.connect({ cluster, server: 'n1', login: 'app', stream: 'BIG' });
     const { user, password } = cluster.logins.app;

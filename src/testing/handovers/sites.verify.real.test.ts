@@ -5,7 +5,7 @@ import type { HandoverChoices } from '../../domain/handovers/handover';
 import { connectNatsJs } from '../resend/applications';
 import { keyOf } from './conversion';
 import { startLab } from './lab';
-import { ask, readAll, Traffic } from './traffic';
+import { ask, readAll, Applications } from './traffic';
 
 const east = ['leaf1a', 'leaf1b', 'leaf1c'];
 const [origin, mirror] = [keyOf('ORDERS', 'APP', 'edge1'), keyOf('STANDBY', 'APP', 'hub')];
@@ -18,7 +18,7 @@ it.for(['2.15', '2.12'] as const)(
       home: { topology: 'edge', names: ['n1', 'n2', 'n3', ...east], hubDomain: 'hub' },
     });
     const { home: cluster } = lab.clusters;
-    const [inEast, inHub] = [new Traffic('orders', 'east'), new Traffic('orders', 'hub')];
+    const [inEast, inHub] = [new Applications('orders', 'east'), new Applications('orders', 'hub')];
     onTestFinished(async () => {
       await Promise.all([inEast.stop(), inHub.stop()]);
       await lab.dispose();

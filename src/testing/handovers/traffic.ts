@@ -54,7 +54,7 @@ export async function readAll(client: NatsConnection, stream: string): Promise<r
 }
 
 /** One publisher, which repeats each message until a stream has acknowledged it, and three workers. */
-export class Traffic {
+export class Applications {
   /** By body. */
   readonly acknowledged = new Map<string, { readonly stream: string; readonly seq: number }>();
   /** The longest time for which the publisher got no acknowledgement (ms). */

@@ -1,15 +1,15 @@
 import { streamPlace } from '../../domain/base/ids';
 import type { CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
 import { currentLeg, whereabouts } from '../../domain/handovers/course';
-import type { Handover, Leg, StreamEnd } from '../../domain/handovers/handover';
+import type { Handover, Leg, StreamInCluster } from '../../domain/handovers/handover';
 import { fullName } from '../../text/name-label';
 import type { Translate } from '../../text/translator';
 
 /** Names the two streams of a leg, each with as much of its place as tells it from the other. */
-export function namesOfLeg(leg: Leg | undefined, accountName: (end: StreamEnd) => string) {
+export function namesOfLeg(leg: Leg | undefined, accountName: (end: StreamInCluster) => string) {
   if (leg === undefined) return { from: '', to: '' };
   const [from, to] = [streamPlace(leg.from.stream), streamPlace(leg.to.stream)];
-  const nameOf = (end: StreamEnd) => {
+  const nameOf = (end: StreamInCluster) => {
     const { name, domain } = streamPlace(end.stream);
     const places = [
       end.cluster ?? '',
@@ -23,7 +23,11 @@ export function namesOfLeg(leg: Leg | undefined, accountName: (end: StreamEnd) =
 }
 
 /** Where the messages are now, and whether publishers are served. */
-export function describeWhereabouts(t: Translate, handover: Handover, accountName: (end: StreamEnd) => string): string {
+export function describeWhereabouts(
+  t: Translate,
+  handover: Handover,
+  accountName: (end: StreamInCluster) => string,
+): string {
   return t(`handovers:where.${whereabouts(handover)}`, namesOfLeg(handover.legs[currentLeg(handover)], accountName));
 }
 
