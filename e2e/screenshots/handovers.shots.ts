@@ -100,8 +100,9 @@ test('a stream is converted, and a mirror takes over from a site that fails', as
   await expect(verdictOf(page)).toHaveText('Healthy', patient);
   for (const name of east) cluster.uplinks!.hold(name);
   await sell(40);
-  for (const name of east) await cluster.kill(name);
+  // The links are cut first, because a relay passes on what it holds when its connection ends.
   for (const name of east) cluster.uplinks!.cut(name);
+  for (const name of east) await cluster.kill(name);
 
   // From the incident to the failover, in four steps.
   await page
@@ -132,6 +133,7 @@ test('a stream is converted, and a mirror takes over from a site that fails', as
   await dialog.getByRole('button', { name: 'Close and recover' }).click();
   await finished();
   await expect(dialog).toContainText('Messages that were recovered: 40');
+  expect(await askApp(cluster, 'STREAM.INFO.SALES_STANDBY')).toMatchObject({ state: { messages: 540 } });
   await save(page, 'recovered');
   await page.keyboard.press('Escape');
   await goTo(page, 'streams/APP/SALES_STANDBY', 'central');

@@ -127,7 +127,7 @@ function Steps({ handover: { steps, step, legs, state, progress } }: { readonly 
     <ol className="flex flex-col gap-1.5">
       {steps.map(({ name, leg }, at) => (
         <li key={at} className="flex gap-2" aria-current={at === step ? 'step' : undefined}>
-          <span className="mt-1 w-3 flex-none">
+          <span className="mt-1 flex w-3 flex-none items-start">
             {at <= step && (
               <Mark
                 tone={at < step ? 'ok' : tones[state]}

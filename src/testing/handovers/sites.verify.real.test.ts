@@ -52,8 +52,9 @@ it.for(['2.15', '2.12'] as const)(
     await waitFor(() => inEast.acknowledged.size > stalledAt + 300, { what: 'messages that the mirror lacks' });
     await inEast.stopPublishing();
     await inEast.stopWorkers();
-    for (const name of east) await cluster.kill(name);
+    // The links are cut first, because a relay passes on what it holds when its connection ends.
     for (const name of east) cluster.uplinks!.cut(name);
+    for (const name of east) await cluster.kill(name);
     // Nor does the service remember anything but what it has saved.
     await lab.service.stop('SIGKILL');
     await lab.startAgain();
