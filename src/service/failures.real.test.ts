@@ -120,7 +120,10 @@ it('gives a tenant only its own failed messages, within its budget, and a viewer
   const { basis, run } = await waitFor(startRun, { what: 'a run' });
   expect(await ann.list({ run })).toMatchObject({ total: 1 });
 
-  const refs = [{ account: accountId('ORDERS'), id: 1 }];
+  // A failure that arrives while the service still reads its disk is numbered again afterwards.
+  const refsOf = async (name: string) =>
+    (await ann.list({ account: accountId(name) })).rows.map(({ account, id }) => ({ account, id }));
+  const refs = await refsOf('ORDERS');
   const filters = [
     { account: accountId('ORDERS') },
     { stream: foreign },
@@ -187,7 +190,7 @@ it('gives a tenant only its own failed messages, within its budget, and a viewer
   };
   for (let n = 0; n < 10; n += 1)
     await tess.value('accountQuery', { name: 'startJob', args: { kind: 'publishMany', args: series } });
-  const ownRefs = [{ account: accountId('APP'), id: 1 }];
+  const ownRefs = await refsOf('APP');
   await expect
     .poll(() => tess.value('previewFailures', ownRefs))
     .toMatchObject({ previews: [], problem: { kind: 'overBudget' } });
