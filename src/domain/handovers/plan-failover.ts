@@ -83,6 +83,7 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
     consumers: consumers.length,
     obstacles,
     notes: notesOf(facts, consumers),
+    ...(dropsProcessed(mirror, consumers) && { removes: { atLeast: 0, atMost: mirror.messages } }),
   };
   const order = {
     old: jsonText(ownSettings(origin?.settings ?? {})),
@@ -95,12 +96,21 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
   return { plan, order: obstacles.length === 0 ? order : null };
 }
 
+/** A work queue or an interest stream does not keep what its new consumers have processed on the origin. */
+function dropsProcessed({ settings, messages }: SeenStream, consumers: readonly KeptConsumer[]): boolean {
+  return settings['retention'] !== 'limits' && messages > 0 && consumers.length > 0;
+}
+
 const keptLimits = ['retention', 'storage', 'num_replicas', 'max_age', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];
 
 function notesOf({ mirror, here, origin, consumers: own }: FailoverFacts, consumers: readonly KeptConsumer[]) {
   const isAway = origin !== null && origin.seenAt !== null;
   const changed = consumers.filter(({ settings }) => !(isSince(here, 14) && isResettable(settingsIn(settings))));
   return remarksOf<NoteCode>([
+    [
+      mirror.settings['retention'] === 'workqueue' ? 'becomesQueue' : 'becomesInterest',
+      dropsProcessed(mirror, consumers),
+    ],
     ['originClosed', origin?.seenAt === null],
     ['originAway', isAway],
     ['originUnknown', origin === null],

@@ -180,6 +180,13 @@ describe('the plan of a failover', () => {
     expect(stranded).toMatchObject([{ stranded: { most: 0 } }, open, open]);
   });
 
+  it('counts what a mirror that is a work queue drops when it gets its consumers', () => {
+    const withConsumer = { ...origin, consumers: [{ name: 'a', settings: '{}', floor: 60, delivered: 60 }] };
+    const queue = stream({ mirror: { name: 'S' }, retention: 'workqueue' });
+    expect(failOver({ origin: withConsumer, mirror: queue }).plan.removes).toEqual({ atLeast: 0, atMost: 100 });
+    expect(failOver({ origin: withConsumer }).plan.removes).toBeUndefined();
+  });
+
   it('needs the subjects of an unknown origin, and a mirror of all its messages', () => {
     expect(obstaclesOf(failOver({ origin: null }))).toEqual(['needsSubjects']);
     expect(obstaclesOf(failOver({}, { filter_subject: 's.a' }))).toEqual(['partialMirror']);

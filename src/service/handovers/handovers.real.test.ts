@@ -1,6 +1,7 @@
 import '../../testing/engine/websocket';
 import { expect, it, onTestFinished } from 'vitest';
 import { startCluster } from '../../../scripts/cluster/cluster.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
@@ -30,10 +31,13 @@ it('converts a stream, fails over to its mirror and back, and moves it to anothe
   const handovers = ann.watch('handovers');
   const planOf = async (choices: HandoverChoices) => valueOf(await ann.value('planHandover', choices));
   const run = async (choices: HandoverChoices) => {
-    await expect.poll(async () => (await planOf(choices)).obstacles).toEqual([]);
-    const id = valueOf(
-      await ann.value('startHandover', { choices, basis: (await planOf(choices)).basis, removes: false }),
-    );
+    // A plan has obstacles until the service's polls have shown it the previous change.
+    const start = async () => {
+      const { obstacles, basis } = await planOf(choices);
+      expect(obstacles).toEqual([]);
+      return valueOf(await ann.value('startHandover', { choices, basis, removes: false }));
+    };
+    const id = await waitFor(start, { what: `the start of ${choices.kind}` });
     await expect.poll(() => handovers().find((one) => one.id === id)).toMatchObject({ state: 'done' });
   };
   const toFile = { kind: 'convert', stream: keyOf('S'), storage: 'file', retention: 'limits', replicas: 1 } as const;

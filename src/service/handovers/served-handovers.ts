@@ -72,7 +72,8 @@ export class ServedHandovers implements EngineModule {
     startHandover: this.#handler((host, request, person) => this.#starts.run(() => this.#start(host, request, person))),
     controlHandover: this.#handler(async (_, { id, stream, control }, person) => {
       const run = this.#runs.get(id);
-      return run?.record.stream === stream && run.control(control, person);
+      if (run?.record.stream !== stream) return false;
+      return (await this.#mayActIn(run.record.legs[0]?.to.cluster ?? null, person)) && run.control(control, person);
     }),
   };
 
@@ -155,12 +156,16 @@ export class ServedHandovers implements EngineModule {
 
   async #plan(host: Host, choices: HandoverChoices, person: string): HandoverAttempt<OrderedPlan> {
     const cluster = choices.kind === 'convert' ? choices.to.cluster : null;
-    const isAllowed = cluster === null || (await this.others.allowedTo(person)).includes(cluster);
-    if (!isAllowed) return ok(refusedPlan('notAvailableThere'));
+    if (!(await this.#mayActIn(cluster, person))) return ok(refusedPlan('notAvailableThere'));
     const planned = await readPlan(host, choices);
     const isBusy =
       planned.ok && this.#rivalsOf(planned.value.plan.legs).some((run) => !givesWayTo(choices, run.record));
     return isBusy ? ok(refusedPlan('busy')) : planned;
+  }
+
+  /** The service has checked the person's role in this cluster, but not in another. */
+  async #mayActIn(cluster: string | null, person: string): Promise<boolean> {
+    return cluster === null || (await this.others.allowedTo(person)).includes(cluster);
   }
 
   /** The unfinished handovers that involve any of these streams. */

@@ -89,6 +89,11 @@ export class Conversion {
     const [home, client] = isBack ? [this.old, this.#clients[0]!] : [this.next, this.#clients[1]!];
     // The plan has said that applications may need a restart. A push consumer takes only one subscriber.
     await traffic.stopPublishing();
+    if (!mayRepeat && !isBack && choices.retention === 'limits' && this.#settings.retention === 'limits') {
+      const { body, seq } = this.#before.at(-1)!;
+      const again = await jetstream(client).publish(`${traffic.prefix}.none`, body, { msgID: body });
+      expect(again).toMatchObject({ duplicate: true, seq });
+    }
     const isIdle = async (consumer: string) =>
       (await ask(client, `CONSUMER.INFO.${home.stream}.${consumer}`))['num_ack_pending'] === 0;
     const quiet = (timeoutMs: number) =>

@@ -266,7 +266,7 @@ export default {
     verified: 'Copies that were compared with their originals: {{amount}}',
     pauses: 'Publishers were refused for {{times}}.',
     redelivered: 'Messages after the consumers’ known ack floors, which are delivered again: at most {{amount}}',
-    noneAgain: 'No consumer gets a message a second time.',
+    noneAgain: 'No acknowledgement was outstanding when the consumers were carried over.',
     restart: 'Check that each consumer’s application is receiving again, and restart it if not.',
     recovered: 'Messages that were recovered: {{amount}}',
     inBoth: 'Messages that both streams had stored: {{amount}}',

@@ -233,7 +233,7 @@ export default {
     verified: '已与原消息比较的消息副本：{{amount}}',
     pauses: '发布者被拒绝的时长：{{times}}。',
     redelivered: '位于消费者已知确认下限之后、将再次投递的消息：最多 {{amount}} 条',
-    noneAgain: '没有消费者会再次收到消息。',
+    noneAgain: '迁移消费者时没有未完成的确认。',
     restart: '请检查每个消费者的应用是否已重新接收消息；如果没有，请重启它。',
     recovered: '已找回的消息：{{amount}}',
     inBoth: '两个流都已存储的消息：{{amount}}',
