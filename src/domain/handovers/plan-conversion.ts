@@ -145,6 +145,7 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
     ['inMemory', storage === 'memory' && old['storage'] !== storage],
     ['crashAfterUpdate', hasFewReplicas && !(isSince(here, 12) && isSince(there, 12))],
     ['corePublishers', true],
+    ['forgetsIds', way === 'mirror'],
     ['temporaryName', legs === 2 && (hasConsumers || bucketOf(name) !== null || way === 'mirror')],
     ['newName', streamPlace(choices.to.stream).name !== name],
     ['newPlace', !staysInAccount(choices)],

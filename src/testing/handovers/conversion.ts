@@ -89,7 +89,14 @@ export class Conversion {
     const [home, client] = isBack ? [this.old, this.#clients[0]!] : [this.next, this.#clients[1]!];
     // The plan has said that applications may need a restart. A push consumer takes only one subscriber.
     await traffic.stopPublishing();
-    if (!mayRepeat && !isBack && choices.retention === 'limits' && this.#settings.retention === 'limits') {
+    const forgetsIds = plan.notes.some(({ code }) => code === 'forgetsIds');
+    if (
+      !forgetsIds &&
+      !mayRepeat &&
+      !isBack &&
+      choices.retention === 'limits' &&
+      this.#settings.retention === 'limits'
+    ) {
       const { body, seq } = this.#before.at(-1)!;
       const again = await jetstream(client).publish(`${traffic.prefix}.none`, body, { msgID: body });
       expect(again).toMatchObject({ duplicate: true, seq });
@@ -128,7 +135,7 @@ export class Conversion {
     expect([...related]).toEqual([home.stream]);
     await this.#judgeConsumers(client, home.stream, isBack ? null : plan);
     if (this.#settings.retention === 'limits' && choices.retention === 'limits')
-      await this.#judgeMessages(client, home.stream);
+      await this.#judgeMessages(client, home.stream, mayRepeat && forgetsIds);
     await traffic.stopWorkers();
     await ask(client, `STREAM.DELETE.${home.stream}`);
   }
@@ -143,10 +150,12 @@ export class Conversion {
     }
   }
 
-  async #judgeMessages(client: NatsConnection, stream: string): Promise<void> {
+  /** `mayDouble`: a killed leader may have stored a message without acknowledging it, and the plan has said what follows. */
+  async #judgeMessages(client: NatsConnection, stream: string, mayDouble: boolean): Promise<void> {
     const all = await readAll(client, stream);
-    const stored = all.filter(({ body }) => body.startsWith(this.traffic.name));
-    expect(all.length - stored.length).toBe(this.#ballast);
+    const published = all.filter(({ body }) => body.startsWith(this.traffic.name));
+    expect(all.length - published.length).toBe(this.#ballast);
+    const stored = mayDouble ? [...new Map(published.map((one) => [one.body, one])).values()] : published;
     const wanted = [...this.traffic.acknowledged].filter(([body]) => !this.#deleted.has(body));
     expect(stored.map(({ seq, body }) => `${seq} ${body}`).sort()).toEqual(
       wanted.map(([body, { seq }]) => `${seq} ${body}`).sort(),

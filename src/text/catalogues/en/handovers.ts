@@ -200,7 +200,7 @@ export default {
     consumersStay: 'These consumers already exist on the mirror, and stay as they are: {{names}}.',
     ownLimits: 'The mirror keeps its own settings, of which these differ from the origin’s: {{names}}.',
     forgetsIds:
-      'The mirror has no duplicate window, so a message that a publisher repeats across the failover is stored twice.',
+      'A promoted mirror does not know the IDs of its messages. If a publisher repeats a message from before the switch, because it got no acknowledgement, that message is stored twice.',
     clientsStay:
       'Conclave cannot move applications. They must reach the mirror’s servers, and consumers must use its name and domain.',
     appended:
