@@ -95,6 +95,14 @@ export function harmedByFault({ streams, fault }: StopCase): readonly string[] {
   });
 }
 
+/**
+ * A server that does not hear its leaders keeps calling elections, and wins some. If the stop concerns such a route, the
+ * right answer changes back and forth, so two answers that were given one after the other cannot be compared.
+ */
+export function keepsChanging({ fault, target }: StopCase): boolean {
+  return fault.kind === 'held' && fault.ends.includes(target);
+}
+
 /** `open`: both answers can be right, and a yes is judged by what the stop does. */
 export function rightAnswer(one: StopCase): 'yes' | 'no' | 'open' {
   const { streams, fault, target, accepted, servers, hasChurn } = one;

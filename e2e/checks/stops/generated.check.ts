@@ -12,7 +12,7 @@ import { waitForOverview } from '../../support/console';
 import { afterServices, clientUrl, stopServices } from '../../support/service';
 import { serveForScripts } from '../automation/scripted-service';
 import { commandAsker, pageAsker, type Answer } from './askers';
-import { dealCases, describeCase, home, rightAnswer, withoutAccess, type StopCase } from './cases';
+import { dealCases, describeCase, home, keepsChanging, rightAnswer, withoutAccess, type StopCase } from './cases';
 import { stopLab } from './lab';
 
 const count = Number(process.env['CONCLAVE_STOP_COUNT'] ?? 8);
@@ -106,10 +106,7 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
     await waitFor(isFound, { what: 'the verification has found the damage', ...patient, intervalMs: 2000 });
   }
 
-  /**
-   * A no can become a yes, as when an election ends. A yes can become a no while a stalled route is only beginning to
-   * hold replicas back. So if the two differ in such a way, the first is asked again.
-   */
+  /** A no can become a yes, as when an election ends. So if only the second says yes, the first is asked again. */
   async function askBoth(one: StopCase, isSafe: boolean) {
     const [first, second] = one.first === 'page' ? [askers.page, askers.command] : [askers.command, askers.page];
     const answers: (Answer & { seconds: number })[] = [];
@@ -121,8 +118,7 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
       const mayComeLate = !lab.hasAccess && one.fault.kind === 'cut' && one.target === home && asker === askers.command;
       const answer = await asker.ask(one, isSafe || last?.isYes || mayComeLate ? secondsForYes : secondsForNo);
       answers.push({ ...answer, seconds: Math.round((Date.now() - begun) / 1000) });
-      if (last === undefined) continue;
-      if (last.isYes === answer.isYes || (last.isYes && one.fault.kind !== 'held')) break;
+      if (last !== undefined && (last.isYes || !answer.isYes)) break;
     }
     return answers;
   }
@@ -140,7 +136,9 @@ async function player(page: Page, lab: Awaited<ReturnType<typeof stopLab>>) {
     const said = (which: readonly Answer[]) =>
       which.map(({ words }) => words.trim().replaceAll('\n', ' ').slice(-500)).join(' | ');
     const breaches = [
-      ...(before.isYes === last.isYes ? [] : [`the page and the command differ: ${said(answers)}`]),
+      ...(before.isYes === last.isYes || keepsChanging(one)
+        ? []
+        : [`the page and the command differ: ${said(answers)}`]),
       ...(right === 'yes' && answers.some(({ isYes }) => !isYes)
         ? [`no yes in time: ${said(answers.filter(({ isYes }) => !isYes))}`]
         : []),
