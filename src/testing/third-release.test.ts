@@ -7,7 +7,8 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { parse } from 'yaml';
 import schema from '../../deploy/helm/conclave/values.schema.json';
 import { scripts } from '../../package.json';
-import { messageLine, summaryLine } from '../domain/messages/reading/message-lines';
+import { JsonWriter } from '../domain/messages/reading/json-writer';
+import { summaryLine, writeMessageLine } from '../domain/messages/reading/message-lines';
 import { accountCodes } from '../domain/cluster/diagnosis/accounts/codes';
 import { conclaveCodes } from '../domain/cluster/diagnosis/conclave/codes';
 import { expectedCodes } from '../domain/cluster/diagnosis/expected/codes';
@@ -209,7 +210,9 @@ it('messages are saved with all the fields that the third release gave them', ()
     ...{ seq: 1, timeText: first.time, subject: first.subject, body: new TextEncoder().encode(first.body) },
     ...{ headers: { kind: 'read', fields: [] }, headerBlock: new Uint8Array() },
   };
-  expect(JSON.parse(messageLine(message as never))).toMatchObject(first);
+  const written = new JsonWriter();
+  writeMessageLine(written, message as never);
+  expect(JSON.parse(Buffer.concat(written.pieces()).toString())).toMatchObject(first);
   const selection = { stream: 'ORDERS', filter: '', from: 1, to: 5, search: null };
   const summary = summaryLine(selection, { next: 6, messages: 5, expired: 0 } as never);
   expect(JSON.parse(summary)).toMatchObject(JSON.parse(lines.at(-1)!) as object);

@@ -1,4 +1,5 @@
-import { messageLine } from '../../domain/messages/reading/message-lines';
+import { JsonWriter } from '../../domain/messages/reading/json-writer';
+import { writeMessageLine } from '../../domain/messages/reading/message-lines';
 import { maxStepBytes, type LinesStep, type LinesStepArgs } from '../../domain/messages/reading/message-search';
 import { compare, type Count } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
@@ -11,9 +12,6 @@ import { getMessage } from './message';
 import { rangeScanner, type RangeScanner } from './range-scanner';
 import { readRange } from './read-range';
 
-/** Lines are encoded once they have this many characters, so that their many small strings are not kept for long. */
-const pieceLength = 32 * 1024;
-
 /** One step of saving messages as JSON lines. */
 export async function messageLines(
   deps: PipelineDeps,
@@ -21,21 +19,14 @@ export async function messageLines(
   signal: AbortSignal,
   asker: ContentAsker,
 ): Queried<LinesStep> {
-  const encoder = new TextEncoder();
-  const lines: Uint8Array[] = [];
-  let text = '';
-  let length = 0;
+  const lines = new JsonWriter();
   const take = (message: StoredMessage) => {
-    text += messageLine(message);
-    if (text.length < pieceLength) return true;
-    lines.push(encoder.encode(text));
-    length += text.length;
-    text = '';
-    return length < maxStepBytes;
+    writeMessageLine(lines, message);
+    return lines.byteLength < maxStepBytes;
   };
   const scan = args.only === null ? rangeScanner(deps, args, signal) : scannerOf(args.only, deps, args, signal);
   const step = await readRange(deps, args, { asker, scan, take });
-  return step.ok ? ok({ ...step.value, lines: [...lines, encoder.encode(text)] }) : step;
+  return step.ok ? ok({ ...step.value, lines: lines.pieces() }) : step;
 }
 
 /** Asks the leader for these sequences, one at a time. */

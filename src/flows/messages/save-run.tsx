@@ -34,7 +34,7 @@ export function SaveRun({ range, search, isFullSpeed }: SaveRequest & { readonly
       range,
       nothing: new Blob(),
       step: (part, _, signal) => ask('messageLines', { ...range, ...part, only: search?.sequences ?? null }, signal),
-      merge: (file, { lines }) => new Blob([file, ...lines.map((piece) => new Uint8Array(piece))]),
+      merge: (file, { lines }) => new Blob([file, ...lines]),
       isFull: (file) => file.size >= maxSavedBytes,
     }),
     isFullSpeed,

@@ -67,7 +67,7 @@ class DirectMessage implements StoredMessage {
     const [first, end] = [lines.sequence + 'Nats-Sequence: '.length, lines.time - 2];
     let seq = 0;
     for (let at = first; at < end; at += 1) seq = seq * 10 + (block[at] ?? 0) - zero;
-    this.seq = Number.isSafeInteger(seq) ? seq : count(BigInt(this.#text(first, end)));
+    this.seq = Number.isSafeInteger(seq) ? seq : count(BigInt(lenientText(block, first, end)));
     // An empty block, which has only its status line, cannot be told from none.
     if (lines.stream === 'NATS/1.0\r\n'.length) return;
     // The line end before the server's lines, twice, gives the block its empty line back.
@@ -77,11 +77,11 @@ class DirectMessage implements StoredMessage {
   }
 
   get subject(): string {
-    return this.#text(this.lines.subject + 'Nats-Subject: '.length, this.lines.sequence - 2);
+    return lenientText(this.block, this.lines.subject + 'Nats-Subject: '.length, this.lines.sequence - 2);
   }
 
   get timeText(): string {
-    return this.#text(this.lines.time + 'Nats-Time-Stamp: '.length, this.lines.pending - 2);
+    return lenientText(this.block, this.lines.time + 'Nats-Time-Stamp: '.length, this.lines.pending - 2);
   }
 
   get time(): ServerMs {
@@ -94,9 +94,5 @@ class DirectMessage implements StoredMessage {
     let same = 0;
     while (same < name.length && this.block[start + same] === name[same]) same += 1;
     return same === name.length && start + same === this.lines.subject - 2;
-  }
-
-  #text(from: number, to: number): string {
-    return lenientText(this.block.subarray(from, to));
   }
 }

@@ -1,12 +1,18 @@
 const exact = { fatal: true, ignoreBOM: true };
 const lenient = new TextDecoder('utf-8', { ignoreBOM: true });
 
+/** In a browser, a call of the decoder takes longer than copying a text in ASCII of up to this length. */
+const shortLength = 64;
+/** One for each length. `apply` reads an array several times as fast as it reads bytes. */
+const codeLists = Array.from({ length: shortLength + 1 }, (_, length) => Array.from({ length }, () => 0));
+
 /** Decodes UTF-8, with U+FFFD in place of what is invalid. */
-export function lenientText(bytes: Uint8Array): string {
-  // In a browser, each call of the decoder takes longer than this takes for a short text in ASCII.
-  let ascii = 0;
-  while (bytes.length <= 64 && ascii < bytes.length && (bytes[ascii] ?? 0x80) < 0x80) ascii += 1;
-  return ascii === bytes.length ? String(Reflect.apply(String.fromCharCode, null, bytes)) : lenient.decode(bytes);
+export function lenientText(bytes: Uint8Array, from = 0, to = bytes.length): string {
+  const codes = codeLists[to - from];
+  if (codes === undefined) return lenient.decode(bytes.subarray(from, to));
+  let bits = 0;
+  for (let at = from; at < to; at += 1) bits |= codes[at - from] = bytes[at] ?? 0;
+  return bits < 0x80 ? String.fromCharCode.apply(null, codes) : lenient.decode(bytes.subarray(from, to));
 }
 
 /** Decodes UTF-8; `null` if it is invalid. */

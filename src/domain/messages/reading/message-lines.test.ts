@@ -1,15 +1,19 @@
 import { expect, it } from 'vitest';
 import { readHeaderBlock } from '../../../wire/ops/stored-message';
 import { serverMs } from '../../base/time';
-import { messageLine, summaryLine, type SavedSearch } from './message-lines';
+import { JsonWriter } from './json-writer';
+import { summaryLine, writeMessageLine, type SavedSearch } from './message-lines';
 
 const bytes = (text: string) => new TextEncoder().encode(text);
 const timeText = '2026-11-21T01:03:04.123456789Z';
-const lineOf = (body: Uint8Array, block = '') =>
-  messageLine({
+function lineOf(body: Uint8Array, block = '') {
+  const lines = new JsonWriter();
+  writeMessageLine(lines, {
     ...{ seq: 2n ** 63n + 1n, subject: 'a', time: serverMs(0), timeText, body },
     ...{ headers: readHeaderBlock(bytes(block)), headerBlock: bytes(block) },
   });
+  return Buffer.concat(lines.pieces()).toString();
+}
 
 it('keeps a large sequence, nanoseconds, repeated headers and every character, on one line', () => {
   const body = '\ufeffa\r\nb\u2028';

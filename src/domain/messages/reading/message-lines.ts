@@ -1,26 +1,28 @@
 import { compare, subtract, type Count } from '../../base/count';
 import { isReadable, textOf } from '../bodies/utf8';
+import { oneLineJson, type JsonWriter } from './json-writer';
 import type { RangeProgress } from './message-search';
 import type { MessageHeaders, SequenceRange, StreamMessage } from './messages';
 
 export const maxSavedBytes = 1024 * 1024 * 1024;
 
-/** A message as one line of JSON, from which its bytes can be recovered. Public format: docs/reference/files.md. */
-export function messageLine(message: Omit<StreamMessage, 'opened'>): string {
+/** Adds a message as one line of JSON, from which its bytes can be recovered. Public format: docs/reference/files.md. */
+export function writeMessageLine(lines: JsonWriter, message: Omit<StreamMessage, 'opened'>): void {
   const { seq, timeText, subject, headers, headerBlock, body } = message;
+  lines.raw('{"seq":"').raw(String(seq)).raw('","time":').string(timeText);
+  lines.raw(',"subject":').string(subject).raw(headersIn(headers, headerBlock));
   const text = textOf(body);
-  const content = text !== null && isReadable(text) ? `"body":${quoted(text)}` : `"body_base64":"${base64Of(body)}"`;
-  // Joined by hand, which takes a fraction of the time of an object and its conversion.
-  const start = `{"seq":"${String(seq)}","time":${quoted(timeText)},"subject":${quoted(subject)}`;
-  return `${start},${headersIn(headers, headerBlock)},${content}}\n`;
+  if (text !== null && isReadable(text)) lines.raw(',"body":').string(text);
+  else lines.raw(',"body_base64":').string(base64Of(body));
+  lines.raw('}\n');
 }
 
 function headersIn(headers: MessageHeaders, block: Uint8Array): string {
   const fields = headers.kind === 'read' ? headers.fields : [];
-  if (fields.length === 0 && block.length === 0) return '"headers":[]';
+  if (fields.length === 0 && block.length === 0) return ',"headers":[]';
   const usualBlock = `NATS/1.0\r\n${fields.map(([name, value]) => `${name}: ${value}\r\n`).join('')}\r\n`;
   const isUsual = fields.length > 0 && textOf(block) === usualBlock;
-  return `"headers":${quoted(fields)}${isUsual ? '' : `,"headers_base64":"${base64Of(block)}"`}`;
+  return `,"headers":${oneLineJson(fields)}${isUsual ? '' : `,"headers_base64":"${base64Of(block)}"`}`;
 }
 
 /** What a file was meant to contain. */
@@ -66,16 +68,7 @@ export function summaryLine(selection: SavedSelection, progress: RangeProgress):
 }
 
 export function lineOf(value: object): string {
-  return `${quoted(value)}\n`;
-}
-
-/** Some readers also split lines at these three characters. */
-const lineBreaks = /[\u0085\u2028\u2029]/g;
-const escape = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
-
-function quoted(value: object | string): string {
-  const json = JSON.stringify(value);
-  return json.search(lineBreaks) < 0 ? json : json.replace(lineBreaks, escape);
+  return `${oneLineJson(value)}\n`;
 }
 
 export function base64Of(bytes: Uint8Array): string {

@@ -81,7 +81,7 @@ export interface SearchStep extends RangeStep, SearchFindings {}
 
 export interface LinesStep extends RangeStep {
   /** One line of JSON for each message, in UTF-8 and in pieces. */
-  readonly lines: readonly Uint8Array[];
+  readonly lines: readonly Uint8Array<ArrayBuffer>[];
 }
 
 export const notStarted = ({ from }: SequenceRange): RangeProgress => ({
