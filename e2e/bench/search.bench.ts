@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
@@ -117,18 +117,31 @@ for (const mode of ['service', 'page'] as const)
 
 /** Of one client that publishes a thousand messages a second to the stream, each with an acknowledgement (ms). */
 async function publishersP99(): Promise<number> {
-  const output = await nats('pub sync big.new --size 47 --throughput 1000 --duration 3s');
+  const output = await nats('pub sync big.new --size 47 --throughput 1000 --duration 8s');
   const microseconds = /P99: ([\d,.]+)us/.exec(output)?.[1];
   if (microseconds === undefined) throw new Error(`The CLI printed no P99:\n${output}`);
   return Number(microseconds.replaceAll(',', '')) / 1000;
 }
 
+/** Only Linux says which cores this process may use, and lets it choose. */
+const ownStatus = process.platform === 'linux' ? readFileSync('/proc/self/status', 'utf8') : '';
+const [, firstCore, lastCore] = /Cpus_allowed_list:\s+(\d+).*\b(\d+)/.exec(ownStatus) ?? [];
+
+/** Keeps a process, and those that it starts from now on, to one core. */
+function keepToCore(core: string | undefined, pid: number | undefined) {
+  if (core !== undefined) execFileSync('taskset', ['-a', '-c', '-p', core, String(pid)]);
+}
+
+// This comes last, because the test's own process stays on one core.
 test('a publisher beside the default pace', async () => {
+  // Conclave has one core, and the servers and the publisher have another, as if they were on different machines.
+  keepToCore(lastCore, process.pid);
   const { page } = await openSearch('service', false);
+  for (const { pid } of [process, ...world.cluster.servers]) keepToCore(firstCore, pid);
   const alone = [];
   const beside = [];
   const rates = [];
-  for (let round = 0; round < 7; round += 1) {
+  for (let round = 0; round < 5; round += 1) {
     alone.push(await publishersP99());
     // The search starts while the publisher is at work, and reads for nearly all of its time.
     const publishing = publishersP99();

@@ -11,6 +11,16 @@ export const knownMisses = {
     what: 'The longest task while a list of 10,000 streams is watched',
     why: "About twice a minute, Chromium collects the garbage of the page's heap of 35 MiB.",
   },
+  'a million messages, page: search against the CLI': {
+    upTo: { median: 2.8 },
+    what: 'Searching at full speed in page-only mode, as a multiple of the CLI',
+    why: 'To import the replies and compress them for a browser, the server alone needs twice the CPU time that the CLI takes in all.',
+  },
+  'a million messages, page: save against the CLI': {
+    upTo: { median: 3.5 },
+    what: 'Saving at full speed in page-only mode, as a multiple of the CLI',
+    why: 'It lies between 2.8 and 3.2. The server needs twice the time of the CLI to send the messages to a browser.',
+  },
   'memory of the service, 10,000 streams': {
     upTo: { max: 315 },
     what: 'The resident memory of the service with 10,000 streams',

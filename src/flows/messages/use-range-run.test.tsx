@@ -25,11 +25,10 @@ function start() {
   const { result, rerender } = renderHook((isFullSpeed) => useRangeRun(() => task, isFullSpeed), {
     initialProps: false,
   });
-  const answer = (step: Result<RangeStep, PageLoadError>, ms = 250) =>
-    act(async () => {
-      asked.at(-1)?.answer(step);
-      await vi.advanceTimersByTimeAsync(ms);
-    });
+  const answer = async (step: Result<RangeStep, PageLoadError>, ms = 250) => {
+    await act(() => Promise.resolve(asked.at(-1)?.answer(step)));
+    await act(() => vi.advanceTimersByTimeAsync(ms));
+  };
   return { result, asked, answer, setFullSpeed: rerender };
 }
 
@@ -61,6 +60,17 @@ it('rests between steps, until full speed is chosen', async () => {
   setFullSpeed(true);
   await answer(upTo(21), 0);
   expect(asked.map(({ maxMessages }) => maxMessages)).toEqual([1000, 1250, maxStepMessages]);
+});
+
+it('shows a step at once, and says so while it rests long for publishers', async () => {
+  const { result, asked, answer, setFullSpeed } = start();
+  await answer(upTo(11));
+  expect(result.current.isYielding).toBe(false);
+  await answer(ok({ ...upTo(21).value, load: { ...load, lastSeq: 31 } }), 1999);
+  expect(asked).toHaveLength(2);
+  expect(result.current).toMatchObject({ isYielding: true, progress: { next: 21 } });
+  setFullSpeed(true);
+  expect(result.current.isYielding).toBe(false);
 });
 
 it('pauses after five minutes, and counts anew when it is continued', async () => {

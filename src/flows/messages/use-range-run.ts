@@ -35,11 +35,15 @@ export interface RangeRun<Found> {
   readonly found: Found;
   readonly failure: PageLoadError | null;
   readonly pace: ReadPace;
+  /** When the next step is due at the default pace, by `performance.now()`. */
+  readonly dueAt: number;
   /** The time since it was last started or continued. */
   readonly unattendedMs: number;
 }
 
 export interface RangeControl<Found> extends RangeRun<Found> {
+  /** It reads slowly for the sake of the stream's publishers. */
+  readonly isYielding: boolean;
   readonly stop: () => void;
   readonly resume: () => void;
 }
@@ -60,6 +64,7 @@ export function useRangeRun<Step extends RangeStep, Found>(
     found: task.nothing,
     failure: null,
     pace: firstPace,
+    dueAt: 0,
     unattendedMs: 0,
   });
   const isPaced = useEffectEvent(() => !isFullSpeed);
@@ -68,15 +73,17 @@ export function useRangeRun<Step extends RangeStep, Found>(
     const abort = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const step = async () => {
+      const waitingSince = performance.now();
+      const restMs = isPaced() ? run.dueAt - waitingSince : 0;
+      if (restMs > 0) await new Promise((resolve) => (timer = setTimeout(resolve, restMs)));
       const startedAt = performance.now();
       const part = { from: run.progress.next, maxMessages: isPaced() ? run.pace.maxMessages : maxStepMessages };
       const next = afterStep(task, run, await task.step(part, run.found, abort.signal));
       if (abort.signal.aborted) return;
-      const restMs = next.state === 'running' && isPaced() ? startedAt + next.pace.intervalMs - performance.now() : 0;
-      if (restMs > 0) await new Promise((resolve) => (timer = setTimeout(resolve, restMs)));
-      const unattendedMs = run.unattendedMs + performance.now() - startedAt;
+      const dueAt = startedAt + next.pace.intervalMs;
+      const unattendedMs = run.unattendedMs + performance.now() - waitingSince;
       const state = next.state === 'running' && unattendedMs >= maxUnattendedMs ? 'paused' : next.state;
-      setRun((current) => (current === run ? { ...next, state, unattendedMs } : current));
+      setRun((current) => (current === run ? { ...next, state, dueAt, unattendedMs } : current));
     };
     void step();
     return () => {
@@ -86,6 +93,7 @@ export function useRangeRun<Step extends RangeStep, Found>(
   }, [task, run]);
   return {
     ...run,
+    isYielding: run.state === 'running' && run.pace.isWritten && !isFullSpeed,
     stop: () => setRun((now) => (now.state === 'running' ? { ...now, state: 'stopped' } : now)),
     resume: () => setRun((now) => ({ ...now, state: 'running', failure: null, unattendedMs: 0 })),
   };

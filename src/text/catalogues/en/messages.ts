@@ -149,6 +149,7 @@ export default {
     filter: 'Limited to the subject {{filter}}.',
     expired_one: 'Up to {{count}} message expired or was removed before it was read.',
     expired_other: 'Up to {{count}} messages expired or were removed before they were read.',
+    yielding: 'Conclave reads slowly, to spare the publishers of this stream. Select “Full speed” to read faster.',
     paused: 'Paused after a long read, to spare the cluster.',
     replaced: 'The stream now ends before this range does. It may have been deleted and created again.',
     resume: 'Continue',

@@ -126,6 +126,7 @@ export default {
     unread: '序列号 {{first}} 至 {{last}} 尚未读取。',
     filter: '仅限主题 {{filter}}。',
     expired_other: '最多 {{count}} 条消息在读取前已过期或被移除。',
+    yielding: '为避免影响此流的发布者，Conclave 正在慢速读取。选择“全速”可加快读取。',
     paused: '已读取大量消息，为减轻集群负载而暂停。',
     replaced: '流的末尾现已早于此范围的终点。它可能已被删除并重新创建。',
     resume: '继续',
