@@ -1,5 +1,5 @@
+import '../engine/websocket';
 import { expect, vi } from 'vitest';
-import WebSocket from 'ws';
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
 import type { ConnectRequest } from '../../contract/features/sign-in';
 import { consumerKey, consumerName } from '../../domain/base/ids';
@@ -32,14 +32,6 @@ export interface Testimony {
 }
 
 export const isAlarm = ({ severity }: ToldFinding) => severity === 'P1' || severity === 'P2';
-
-/** `ws` inflates one frame at a time on another thread, which on a busy machine delays reports by seconds. */
-class UncompressedSocket extends WebSocket {
-  constructor(url: string) {
-    super(url, { perMessageDeflate: false });
-  }
-}
-vi.stubGlobal('WebSocket', UncompressedSocket);
 
 /** Connects Conclave without any page, and keeps what it says. Stream names must be unique across accounts. */
 export async function startWitness(cluster: Cluster, request: Partial<ConnectRequest>) {
