@@ -34,7 +34,7 @@ test('where does this subject go?', async ({ page }) => {
 
   await page.keyboard.press('Control+k');
   await page.getByRole('dialog').getByRole('combobox').fill(subject);
-  await expect(page.getByRole('dialog').getByRole('option')).toContainText(`${stream} · healthy`);
+  await expect(page.getByRole('dialog').getByRole('option', { selected: true })).toContainText(`${stream} · healthy`);
   await look(page, 'palette');
   await page.keyboard.press('Enter');
 
