@@ -53,9 +53,9 @@ export class JsonWriter {
   }
 
   #encode(json: string): this {
-    const mostBytes = 3 * json.length;
-    const at = this.#roomFor(mostBytes);
-    if (mostBytes > pieceBytes) this.#close(encoder.encode(json));
+    const maxBytes = 3 * json.length;
+    const at = this.#roomFor(maxBytes);
+    if (maxBytes > pieceBytes) this.#close(encoder.encode(json));
     else this.#at += encoder.encodeInto(json, this.#open.subarray(at)).written;
     return this;
   }
