@@ -13,6 +13,7 @@ export const mainPages = {
   consumers: ['consumers', '[data-testid="consumer-row"]'],
   failed: ['failed', '[data-testid="failed-count"]'],
   expected: ['expected', '[data-testid="expected-none"], [data-testid="expected-row"]'],
+  subject: ['subject', 'main [href*="tool=request"]'],
   kv: ['kv', 'main:has([href$="/create/kv"]) [role="grid"]'],
   objects: ['objects', 'main:has([href$="/create/objects"]) [role="grid"]'],
   clients: ['clients', '[data-testid="client-row"], [data-testid="application-row"]'],
