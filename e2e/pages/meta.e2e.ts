@@ -64,7 +64,7 @@ test(
     await openDemo(page, await start(cluster));
     await goTo(page, 'meta', new URL(page.url()).hash.split('/')[2]);
     await expect(drawing(page).getByTestId('meta-peer')).toHaveCount(99, { timeout: 20_000 });
-    await expect(drawing(page).locator('[data-ghost="true"]')).toHaveText(/peer .*no server/);
+    await expect(drawing(page).locator('[data-ghost="true"]')).toHaveText(/peer .*no such server/);
     await expect(page.locator('[data-testid="meta-outsider"][data-server="outsider"]')).toHaveAttribute(
       'data-why',
       'notMember',
