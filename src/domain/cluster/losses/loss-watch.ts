@@ -12,6 +12,7 @@ import {
   gone,
   isDropped,
   justStarted,
+  keptItsLeader,
   lossOf,
   vanishing,
   watch,
@@ -73,8 +74,10 @@ export class LossWatch {
       // A stream may turn out to be in memory only when its configuration has been read.
       const isCache = !isHeld(held) && watched.unread === undefined && held.created === watched.held.created;
       watched.doubt = isCache ? null : doubtAbout(watched, stream, stamp.at, model.now);
-      if (watched.doubt !== null) continue;
       const { leadership } = stream.group;
+      // An older report is only the last one of a stream that is disappearing from its servers one after another.
+      watched.isLeaderless = leadership.kind !== 'led' && leadership.kind !== 'unknown' && stamp.at >= leadership.since;
+      if (watched.doubt !== null) continue;
       if (!isHeld(held)) this.#streams.delete(stream.key);
       else if (leadership.kind === 'led') advance(watched, held, { server: leadership.by, id: stamp.id }, unread);
     }
@@ -111,7 +114,7 @@ export class LossWatch {
           losses.push(vanishing(watched, doubt, model.now, true));
         else if (blamed.length > 0) losses.push(...lossOf(watched, { ...doubt, servers: blamed }, model.now));
         else if (started.length > 0 || !areStartsKnown(model, held, since)) continue;
-        else if (damage === 'gone' && witness.wasNotDeleted(held))
+        else if (damage === 'gone' && keptItsLeader(model, watched) && witness.wasNotDeleted(held))
           losses.push(vanishing(watched, doubt, model.now, false));
       }
       settled.push(key);

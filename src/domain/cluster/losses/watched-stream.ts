@@ -18,6 +18,8 @@ export interface WatchedStream {
   /** Stays as it is during a doubt. */
   held: HeldStream;
   reporter: ReportingProcess | null;
+  /** Whether its latest report showed it without a leader. */
+  isLeaderless: boolean;
   readonly knownSince: LocalMs;
   /** When messages were last seen to be removed from it. */
   removedAt: LocalMs | null;
@@ -45,7 +47,7 @@ const startTimeError: DurationMs = 2000;
 
 export function watch(held: HeldStream): WatchedStream {
   const removedAt = removedFrom(held.state) > 0 ? held.lastSeen : null;
-  return { held, reporter: null, knownSince: held.lastSeen, removedAt, doubt: null };
+  return { held, reporter: null, isLeaderless: false, knownSince: held.lastSeen, removedAt, doubt: null };
 }
 
 export function advance(
@@ -130,6 +132,12 @@ export function lossOf(
       isPartial: isPartial || damage === 'thinned',
     },
   ];
+}
+
+/** Only a stream's leader announces its deletion, so a stream that may have had none can be deleted in silence. */
+export function keptItsLeader(model: ClusterModel, { held, reporter, isLeaderless }: WatchedStream): boolean {
+  if (reporter === null || isLeaderless) return false;
+  return !restartedHolders(model, held, [held.lastSeen, model.now], reporter).servers.includes(reporter.server);
 }
 
 /** For a stream that is gone from servers that kept running. */

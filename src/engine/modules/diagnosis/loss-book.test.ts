@@ -213,6 +213,22 @@ describe('a stream that is gone from running servers', () => {
     for (const [id, row] of rows.entries()) run.activity.set(String(id), { at: at(21_000), ...row } as ActivityRow);
     expect(await run.keep(deleted, 30_000)).toEqual(losses);
   });
+
+  const electing = withOrders.changeStream('ORDERS', { leader: null });
+  const ledByN2 = withOrders.changeStream('ORDERS', { leader: 'n2' });
+  const restarting = (name: string) => withOrders.restart(name, 26_000);
+
+  // Only a stream's leader announces its deletion.
+  it.each([
+    ['it was last seen without a leader', electing, withOrders, []],
+    ['its leader has restarted', ledByN2, restarting('n2'), []],
+    ['only a follower has restarted', ledByN2, restarting('n3'), ['streamsVanished 100']],
+  ])('while the account’s advisories arrive, but %s', async (_, before, after, losses) => {
+    const run = await watching(holding(ledByN2));
+    run.hasAdvisories = true;
+    await run.keep(holding(before), 6000);
+    expect(await run.keep(holding(after.withoutStream('ORDERS')), 120_000)).toEqual(losses);
+  });
 });
 
 describe('a restart empties a stream in the memory of one server', () => {
