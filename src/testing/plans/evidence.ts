@@ -72,7 +72,7 @@ export interface Evidence {
   readonly idsAfterPlan: readonly number[];
   readonly plan: Pick<
     Plan,
-    'permit' | 'effect' | 'risk' | 'removes' | 'losesPositions' | 'losesAcks' | 'mayThinReplica'
+    'permit' | 'effect' | 'risk' | 'removes' | 'losesPositions' | 'losesAcks' | 'mayThinReplica' | 'detour'
   >;
   /** `null`: the plan was refused. */
   readonly outcome: Outcome | null;

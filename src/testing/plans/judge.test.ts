@@ -3,6 +3,7 @@ import type { NotVerifiedReason, Outcome } from '../../domain/actions/commands/c
 import { keysOf, second, streamSettings, type PlanCase, type Fate, type Settings, type Wish } from './case';
 import type { NotedDelivery, Evidence, Kill, ReportedPosition, Replica } from './evidence';
 import { judge } from './judge';
+import { reasonOfKill } from './kill-losses';
 
 const verified: Outcome = { kind: 'verified', result: { kind: 'done' }, tookMs: 1 };
 const notVerified = (reason: NotVerifiedReason): Outcome => ({ kind: 'notVerified', reason });
@@ -252,6 +253,40 @@ describe('kills', () => {
       broken({ kind: 'streamStepDown' }, { scene, kill: crash, replicas: [{ server, messages: 0 }, { server: 'n2' }] });
     expect(short('n4', interest)).toEqual(['verifiedAfterLoss']);
     expect(short('n4', { ...interest, storage: 'memory' })).toEqual([]);
+  });
+
+  it('blames the kill if a restarted replica of a work queue in memory holds only as many sequences as its limit', () => {
+    const scene = { retention: 'workqueue', storage: 'memory', settings: { max_msgs: 7 } } as const;
+    const fates = ['outstanding', 'acked', 'acked', 'acked'] as const;
+    const short = (firstSeq: number) => {
+      const replicas = [{ messages: 6, firstSeq }, { server: 'n2' }];
+      const evidence = evidenceOf(move, { scene, kill: crash, left: [1, ...range(5, 10)], replicas }, fates);
+      return reasonOfKill(
+        { ...evidence, before: evidence.after },
+        { kind: 'replica', consumer: null, server: 'n4', text: '' },
+      );
+    };
+    expect([short(5), short(3)]).toEqual([expect.stringContaining('replayed'), null]);
+  });
+
+  it('does not count against a new limit what was only in the memory of a killed server', () => {
+    const story = { scene: { storage: 'memory' }, traffic: 5, left: range(11, 15) } as const;
+    expect(broken(edit({ max_msgs: 5 }), story)).toEqual(['tooMany']);
+    expect(broken(edit({ max_msgs: 5 }), { ...story, kill: crash })).toEqual([]);
+  });
+});
+
+describe('temporary settings', () => {
+  it('accepts that messages without a consumer fill an interest stream only if the plan named such settings', () => {
+    const readers = [{ name: 'C', topic: 'a', ackPolicy: 'explicit', fates: [], settings: {} }] as const;
+    const scene = { ...interest, readers, settings: { max_msgs: 12 } };
+    const filled = (plan: Partial<Evidence['plan']>) => {
+      const story = { scene, plan, traffic: 5, left: range(4, 15), position: { delivered: 0, ackPending: 0 } };
+      const evidence = evidenceOf(move, story, []);
+      const published = evidence.ledger.published.map((one) => (one.id < 10 ? one : { ...one, topic: 'b' as const }));
+      return judge({ ...evidence, ledger: { ...evidence.ledger, published } }).breaches.map(({ rule }) => rule);
+    };
+    expect([filled({}), filled({ detour: true })]).toEqual([['verifiedAfterLoss'], []]);
   });
 });
 

@@ -21,13 +21,14 @@ export function judge(evidence: Evidence): PlanVerdict {
   const losses = lossesIn(evidence);
   const verdicts = losses.map((loss) => judgeLoss(evidence, loss));
   const isAlarm = outcome?.kind === 'notVerified' && outcome.reason === 'dataMissing';
+  const hasLostMessages = losses.some(({ kind }) => kind === 'messages') || wasOnlyInKilledMemory(evidence, null);
   const breaches: readonly Breach[] = [
     ...verdicts.filter((one) => typeof one !== 'string'),
     ...(isAlarm && losses.length === 0 && !hasOtherGround(evidence)
       ? [{ rule: 'falseAlarm', text: 'nothing is missing' } as const]
       : []),
     // After a loss, the messages that are gone no longer show what the change removed.
-    ...(losses.some(({ kind }) => kind === 'messages') ? [] : outOfBounds(evidence)),
+    ...(hasLostMessages ? [] : outOfBounds(evidence)),
     ...misconfigured(evidence),
   ];
   return { breaches, excuses: verdicts.filter((one) => typeof one === 'string') };
@@ -41,7 +42,10 @@ function hasOtherGround(evidence: Evidence): boolean {
   const { before, after, ledger, case: scene } = evidence;
   const sequences = ledger.published.flatMap(({ seq }) => seq ?? []);
   if (new Set(sequences).size < sequences.length) return true;
-  if (new Set(after.replicas.map(({ messages }) => messages)).size > 1) return true;
+  const contents = after.replicas.map(({ messages, firstSeq }) =>
+    messages === 0 ? '' : `${messages} from ${firstSeq}`,
+  );
+  if (new Set(contents).size > 1) return true;
   if (scene.readers.some(({ name }) => wasOnlyInKilledMemory(evidence, name))) return true;
   const [old = [], now = []] = [before, after].map(({ replicas }) => replicas.flatMap(({ consumers }) => consumers));
   return now.some((one) =>

@@ -18,6 +18,11 @@ export function reasonOfKill(evidence: Evidence, { kind, consumer, server }: Fou
     return 'a server of 2.11 forgot its replica of an updated R3 stream';
   if (kind === 'replica' && isOnKilled && own?.lastSeq === 0 && scene.storage === 'memory')
     return 'a restarted replica in memory was not filled again';
+  // Until its consumers have caught up too, such a replica counts acknowledged messages against the stream's limit.
+  const limit = Number(after.config?.['max_msgs'] ?? -1);
+  const isCutToLimit = own !== undefined && limit > 0 && own.firstSeq > own.lastSeq - limit;
+  if (kind === 'replica' && isOnKilled && isCutToLimit && scene.storage === 'memory' && scene.retention !== 'limits')
+    return 'a restarted replica in memory replayed more messages than its limit';
   if (consumer === null) return null;
   const killedCopies = holdersOf(before, consumer).filter((one) => kill.servers.includes(one));
   if (isInMemory(scene, consumer) && isOnKilled && killedCopies.length > 1)

@@ -61,13 +61,18 @@ function byConfiguration(evidence: Evidence, message: SentMessage, moment: Horiz
   return config['retention'] === 'interest' && !states.includes('needed');
 }
 
-/** The later messages that take up room. An interest stream does not store a message that no consumer wants. */
-function newerThan({ case: scene, ledger, before, firstOfTraffic }: Evidence, { id }: SentMessage, moment: Horizon) {
+/**
+ * The later messages that take up room. An interest stream does not store a message that no consumer wants, except while
+ * it has the temporary settings that the plan named.
+ */
+function newerThan(evidence: Evidence, { id }: SentMessage, moment: Horizon) {
+  const { case: scene, ledger, before, firstOfTraffic, plan, times } = evidence;
   const { wish, retention, readers } = scene;
   const mayStoreAll = retention !== 'interest' || /Update|Create/.test(wish.kind);
   const isWanted = ({ topic }: SentMessage) => mayStoreAll || readers.some((one) => (one.topic ?? topic) === topic);
+  const isOnDetour = ({ sentAt }: SentMessage) => plan.detour === true && wasSent(evidence) && sentAt <= times.ended;
   const isThere = (one: SentMessage) =>
-    one.id >= firstOfTraffic ? moment === 'end' && isWanted(one) : before.ids.includes(one.id);
+    one.id >= firstOfTraffic ? moment === 'end' && (isWanted(one) || isOnDetour(one)) : before.ids.includes(one.id);
   return ledger.published.slice(id + 1).filter(isThere);
 }
 
