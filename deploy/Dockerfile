@@ -1,5 +1,5 @@
 # From the root of a clone: docker build --file deploy/Dockerfile --tag localhost/conclave:0.3.0 .
-ARG BASE=node:22-slim
+ARG BASE=node:26-slim
 
 FROM $BASE AS build
 WORKDIR /build

@@ -14,7 +14,7 @@ export function requireNode() {
   if (isSupportedNode(process.versions.node)) return;
   console.error(
     `Conclave is built with Node 20.19, 22.13, 24 or newer; this is ${process.versions.node}.\n` +
-      'Install a newer Node, or run once with another one: npx -y node@24 scripts/start.mjs',
+      'Install a newer Node, or run once with another one: npx -y node@26 scripts/start.mjs',
   );
   process.exit(1);
 }
