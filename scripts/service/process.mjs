@@ -72,7 +72,8 @@ export function runConclave(args, options) {
 
 /** @param {readonly string[]} args @param {LaunchOptions} [options] */
 function spawnProgram(args, { program = serviceProgram, env = {}, input } = {}) {
-  const inherited = Object.entries(process.env).filter(([name]) => !/^(NATS|CONCLAVE)_/.test(name));
+  // Playwright sets FORCE_COLOR, and Node warns on stderr if the user has set NO_COLOR too.
+  const inherited = Object.entries(process.env).filter(([name]) => !/^(NATS_|CONCLAVE_|FORCE_COLOR$)/.test(name));
   const preload = new URL('./exit-with-parent.mjs', import.meta.url).href;
   const child = spawn(process.execPath, ['--import', preload, program, ...args], {
     env: { ...Object.fromEntries(inherited), ...env },
