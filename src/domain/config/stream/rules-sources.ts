@@ -1,5 +1,5 @@
 import { compare } from '../../base/count';
-import { supportsRelease } from '../schema/release';
+import { hasFix, supportsRelease } from '../schema/release';
 import { isAssetName, isLiteral, isPublishSubject, isSubject, isSubset, subjectsOverlap } from '../../base/subjects';
 import { mappingFault } from '../schema/transform';
 import { streamFinder, type StreamContext } from './context';
@@ -65,7 +65,11 @@ function checkSource(
       `${path}.filterSubject`,
       `${path}.subjectTransforms`,
     ]);
-  problems.when(filter !== '' && !isSubject(filter), 'filterInvalid', `${path}.filterSubject`, { subject: filter });
+  if (filter !== '' && !isSubject(filter)) {
+    // Newer meta leaders reject a source's filter themselves, with a code of their own.
+    const code = !isMirror && hasFix(context.version, [14, 11], [15, 4]) ? 10145 : undefined;
+    problems.add('filterInvalid', `${path}.filterSubject`, { subject: filter }, code);
+  }
   checkRange(source.optStartSeq, uint64, `${path}.optStartSeq`, problems);
   const twice = source.optStartSeq !== 0 && source.optStartTime !== null;
   problems.when(twice, 'startGivenTwice', [`${path}.optStartTime`, `${path}.optStartSeq`]);

@@ -88,7 +88,7 @@ export const streamRules = {
   copiesInCircle: serverError(10052),
   originMissing: warningOnly,
   originNameDoubtful: warningOnly,
-  /** Detected only by the server assigned to the stream, so the request is rejected late. */
+  /** This code comes from the server assigned to the stream, so the request is rejected late. */
   filterInvalid: serverError(10049),
   startGivenTwice: warningOnly,
 

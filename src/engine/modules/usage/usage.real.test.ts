@@ -9,7 +9,9 @@ import { waitFor } from '../../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.mjs';
 import { accountId } from '../../../domain/base/ids';
+import { parseVersion } from '../../../domain/base/version';
 import { allOpenConnections, isSlow, type ClientQuery } from '../../../domain/cluster/model/client-list';
+import { hasFix } from '../../../domain/config/schema/release';
 import { startTestPage, type TestPage } from '../../../testing/engine/test-page';
 import { readAccounts, readClients } from '../../../testing/engine/usage';
 
@@ -118,6 +120,7 @@ describeLines('2.9')('clients and accounts of three %s servers, from an engine t
       return consumers === 1 && (infoAt !== null) === hasApi && account?.traffic?.connections === 1 ? account : null;
     };
     const orders = await waitFor(read, { what: 'the account' });
+    const countedReplicas = hasFix(parseVersion(cluster.version), [14, 11], [15, 4]) ? 3 : 1;
     expect(orders.maxConnections).toBeNull();
     expect(orders.jetStream?.quotas).toMatchObject([
       {
@@ -125,7 +128,7 @@ describeLines('2.9')('clients and accounts of three %s servers, from an engine t
         memory: { used: 0, limit: 2 * 1024 ** 2 },
         streams: { used: 1, limit: hasApi ? 4 : null },
         consumers: { used: 1, limit: hasApi ? 3 : null },
-        reservedStorage: hasApi ? 100_000 : null,
+        reservedStorage: hasApi ? countedReplicas * 100_000 : null,
       },
     ]);
     const { accounts } = await readAccounts(admin);
