@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
+import { aCluster } from '../../../testing/builders';
 import { fc, test, tries } from '../../../testing/property';
 import { Watch } from '../../../testing/rule-table';
 import { SimulatedStream } from '../../../testing/simulated-stream';
-import { position, work, worker } from '../../../testing/work-states';
+import { position, twoStreams, work, worker } from '../../../testing/work-states';
 
 const balanceIn = ({ replay }: Watch) => [...replay.balances.consumerLedgers.values()][0]!.balance;
 const withoutRules = () => new Watch(() => []);
@@ -99,11 +100,16 @@ it('proves a loss within a filter behind an older backlog that stays', () => {
 });
 
 /** The balance of a consumer with a filter, after one report of each state. */
-function filteredAfter(config: object, reports: readonly (readonly [state: object, consumer: object])[], own = {}) {
+function filteredAfter(
+  config: object,
+  reports: readonly (readonly [state: object, consumer: object])[],
+  own = {},
+  cluster = twoStreams,
+) {
   const watch = withoutRules();
   for (const [state, figures] of reports) {
     const consumers = [worker(figures, { filterSubjects: ['q.a'], ...own })];
-    watch.keep(work({ S: { config: { subjects: ['q.>'], ...config }, state, consumers } }), 2000);
+    watch.keep(work({ S: { config: { subjects: ['q.>'], ...config }, state, consumers } }, cluster), 2000);
   }
   return balanceIn(watch);
 }
@@ -155,6 +161,30 @@ it('takes the redeliveries of messages that were given up for no first deliverie
     ],
   ] as const;
   expect(filteredAfter({}, reports, { maxDeliver: 2 }).delivered.most).toBe(10);
+});
+
+it.each([
+  ['interest', 3, 2],
+  ['interest', 1, 0],
+  ['workqueue', 3, 0],
+])('%s, R%i: up to %i given-up messages can have left no trace', (retention, replicas, most) => {
+  const reports = [
+    [
+      { lastSeq: 9, messages: 9 },
+      { delivered: after(0, 0), pending: 9 },
+    ],
+    [
+      { firstSeq: 10, lastSeq: 9, messages: 0 },
+      { delivered: after(11, 9), redelivered: 0 },
+    ],
+  ] as const;
+  const servers = ['n1', 'n2', 'n3'];
+  const cluster = aCluster()
+    .withServers(...servers)
+    .withStream('S', servers.slice(0, replicas));
+  const { failed, acknowledged } = filteredAfter({ retention }, reports, { maxDeliver: 2, replicas: 1 }, cluster);
+  expect(failed).toEqual({ least: 0, most });
+  expect(acknowledged).toEqual({ least: 9 - most, most: 9 });
 });
 
 it('allows for messages that a rollup made a consumer skip without removing any', () => {

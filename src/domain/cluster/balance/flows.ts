@@ -58,14 +58,26 @@ export function mostTakenAfter(before: ConsumerReading, now: ConsumerReading, po
 
 /** The most that can have stopped being outstanding without an ack. */
 export function mostFailed(before: ConsumerReading, now: ConsumerReading, delivered: Bounds): number {
-  const { config, row } = now;
+  const { config } = now;
   if (config.ackPolicy === 'none') return 0;
   const finished = excess(before.outstanding + delivered.most, now.outstanding);
   const removed = mostTakenAfter(before, now, floorOf(before.row) ?? 0);
   // The server acknowledges a removed message itself, and most versions let that count for all earlier ones.
   if (removed > 0 && config.ackPolicy === 'all') return finished;
   if (!hasMaxDeliver(config)) return Math.min(finished, removed);
-  return config.maxDeliver === 1 ? finished : Math.min(finished, removed + approximate(row.redelivered));
+  return config.maxDeliver === 1 ? finished : Math.min(finished, removed + mostGivenUp(before, now, delivered));
+}
+
+/**
+ * A message that was given up counts as redelivered for as long as it is stored. A replicated interest stream removes it
+ * within minutes, so there any message that was redelivered at the earlier reading or since can have been given up.
+ */
+function mostGivenUp(before: ConsumerReading, now: ConsumerReading, delivered: Bounds): number {
+  const { retention, replicas } = now.stream.config;
+  const counted = approximate(now.row.redelivered);
+  if (retention !== 'interest' || replicas === 1) return counted;
+  const redeliveredEarlier = Math.min(before.outstanding, approximate(before.row.redelivered));
+  return Math.max(counted, redeliveredEarlier + excess(deliveriesBetween(before, now), delivered.least));
 }
 
 export function hasMaxDeliver({ maxDeliver, ackPolicy }: ReportedConsumerConfig): boolean {
