@@ -50,8 +50,8 @@ export function startWorker({ connection }: WorkClient, stream: string, diary: W
     diesHolding: (job) => {
       if (Date.now() < diesAfter) return ack(job);
       held += 1;
-      // What is on its way still arrives, so that no delivery goes unrecorded.
-      return held === 3 && subscription.drain().then(() => (diary.diedAt = Date.now()));
+      // No delivery may go unrecorded. Draining does not wait for those that another server has sent, so a burst ends first.
+      return held === 3 && shift.after(500, () => subscription.drain().then(() => (diary.diedAt = Date.now())));
     },
   };
 
