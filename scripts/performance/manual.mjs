@@ -1,7 +1,6 @@
 // @ts-check
 /** Writes results into the tables of `docs/reference/performance.md`. */
 import { benchTables } from './bench-tables.mjs';
-import { limit } from './cells.mjs';
 import { knownMisses } from './known-misses.mjs';
 import { verifyTables } from './verify-tables.mjs';
 
@@ -11,9 +10,10 @@ import { verifyTables } from './verify-tables.mjs';
 export const tables = {
   ...benchTables,
   ...verifyTables,
+  // This table needs no results, so it is renewed whichever benchmarks have run. The limits stand in the other tables.
   'known misses': [
-    ['Result', 'Limit', 'Why it is missed'],
-    ...Object.entries(knownMisses).map(([name, { what, why }]) => [what, limit(name), why]),
+    ['Result', 'Why it misses its limit'],
+    ...Object.values(knownMisses).map(({ what, why }) => [what, why]),
   ],
 };
 

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { root } from '../setup/run.mjs';
 import { figure, summary, summaryHead } from './cells.mjs';
+import { knownMisses } from './known-misses.mjs';
 import { marked, tables, withResults } from './manual.mjs';
 import { verdictOf } from './verdict.mjs';
 
@@ -50,4 +51,10 @@ test('every table of the manual is generated', () => {
   const page = readFileSync(`${root}/docs/reference/performance.md`, 'utf8');
   expect([...page.matchAll(marked)].map(([, , name]) => name).sort()).toEqual(Object.keys(tables).sort());
   expect(page.replace(marked, '')).not.toMatch(/^\|/m);
+});
+
+test('the manual lists every known miss', () => {
+  const page = readFileSync(`${root}/docs/reference/performance.md`, 'utf8');
+  const unlisted = Object.values(knownMisses).filter(({ what, why }) => !page.includes(`| ${what} | ${why} |`));
+  expect(unlisted).toEqual([]);
 });
