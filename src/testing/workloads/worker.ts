@@ -51,7 +51,8 @@ export function startWorker({ connection }: WorkClient, stream: string, diary: W
       if (Date.now() < diesAfter) return ack(job);
       held += 1;
       // No delivery may go unrecorded. Draining does not wait for those that another server has sent, so a burst ends first.
-      return held === 3 && shift.after(500, () => subscription.drain().then(() => (diary.diedAt = Date.now())));
+      if (held === 3) shift.after(500, () => subscription.drain().then(() => (diary.diedAt = Date.now())));
+      return null;
     },
   };
 

@@ -167,7 +167,7 @@ it.each([
   ['interest', 3, 2],
   ['interest', 1, 0],
   ['workqueue', 3, 0],
-])('%s, R%i: up to %i given-up messages can have left no trace', (retention, replicas, most) => {
+])('%s, R%i: up to %i given-up messages can have left no trace', (retention, replicas, maxFailed) => {
   const reports = [
     [
       { lastSeq: 9, messages: 9 },
@@ -183,8 +183,8 @@ it.each([
     .withServers(...servers)
     .withStream('S', servers.slice(0, replicas));
   const { failed, acknowledged } = filteredAfter({ retention }, reports, { maxDeliver: 2, replicas: 1 }, cluster);
-  expect(failed).toEqual({ least: 0, most });
-  expect(acknowledged).toEqual({ least: 9 - most, most: 9 });
+  expect(failed).toEqual({ least: 0, most: maxFailed });
+  expect(acknowledged).toEqual({ least: 9 - maxFailed, most: 9 });
 });
 
 it('allows for messages that a rollup made a consumer skip without removing any', () => {
