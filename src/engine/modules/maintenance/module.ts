@@ -1,9 +1,11 @@
 import type { GrantChange } from '../../../contract/features/runs';
 import { pageHolder, type StopGrant } from '../../../domain/actions/maintenance/stop-grant';
+import { inFlightFor } from '../../../domain/actions/maintenance/write-marks';
 import { serverName } from '../../../domain/base/ids';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
 import { phaseOfRun, type Run, type RunTask } from '../../../domain/runs/run';
 import { ok } from '../../../lib/result';
+import { sleep } from '../../../lib/waiting';
 import { notAvailable, type OpHandlers } from '../../serving/op-server';
 import type { WatchedTopic } from '../../serving/watch-board';
 import { atMostOne } from '../../session/engine-view';
@@ -40,7 +42,7 @@ export class MaintenanceModule implements EngineModule {
       const process = this.context.model().servers.get(request.server)?.id;
       if (editor === null || process == null) return notAvailable;
       // A script's gate has just done so. Without it, a page could call the stop safe until the next poll.
-      if (request.holder === pageHolder) await this.readAgain();
+      if (request.holder === pageHolder) await this.#readTwice();
       return ok(await this.#grants.take({ ...request, process, person: editor.name, since: this.context.clock.now() }));
     },
     returnStopGrant: async ({ isCancelled, ...own }, { page }) => {
@@ -90,6 +92,13 @@ export class MaintenanceModule implements EngineModule {
     const { collector, onChange } = this.context;
     await Promise.all([collector.refresh(), collector.areLinksDenied || collector.pollLinks()]);
     onChange();
+  }
+
+  /** Only a second reading shows a route that has stalled, or a replica that does not keep up. */
+  async #readTwice(): Promise<void> {
+    await this.readAgain();
+    await sleep(this.context.clock, inFlightFor);
+    await this.readAgain();
   }
 
   stop(): void {
