@@ -52,7 +52,14 @@ async function fillUp(stage: Stage): Promise<void> {
     for (let sent = 0; sent < 4 * messages; sent += 1)
       await stage.client.jetstream().publish('SPARE.x', 'x'.repeat(1000));
   }).rejects.toMatchObject(rejected);
-  await expect(stage.publishOnce()).rejects.toMatchObject(rejected);
+  // The servers do not become full at the same moment, so the first message can go unanswered.
+  await waitFor(
+    () =>
+      expect(stage.publishOnce())
+        .rejects.toMatchObject(rejected)
+        .then(() => true),
+    { what: 'a refusal of S' },
+  );
 }
 
 /** A client that acknowledges the messages that it can process, one at a time. */
