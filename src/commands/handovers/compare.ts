@@ -51,7 +51,31 @@ export function endOf(range: ComparedRange, windows: readonly (readonly Digested
 }
 
 /** Proves that the copy has each message of the range, with its sequence, time, subject, headers and body. */
-export async function compare(context: HandoverContext, comparison: CopyComparison): HandoverAttempt {
+export function compare(context: HandoverContext, comparison: CopyComparison): HandoverAttempt {
+  const { firstSeq, lastSeq } = comparison.original;
+  return compareRange(context, comparison, (next, equal) => {
+    context.note({ verifiedTo: next - 1 });
+    tally(context, { verified: context.record.tally.verified + equal });
+    context.report(Math.max(0, next - firstSeq), lastSeq + 1 - firstSeq);
+  });
+}
+
+/**
+ * A stream in memory whose only server has restarted gives out the same sequences again, so what has been compared
+ * would no longer say anything about it. Its first message shows whether it is still the same stream.
+ */
+export function compareFirstAgain(context: HandoverContext, original: SeenStream, copy: SeenStream): HandoverAttempt {
+  if (original.messages === 0) return Promise.resolve(done);
+  const { firstSeq } = original;
+  return compareRange(context, { from: firstSeq, to: firstSeq, original, copy, withFollowers: false });
+}
+
+/** `onWindow` gets the first sequence that is not yet proved, and how many messages were equal. */
+async function compareRange(
+  context: HandoverContext,
+  comparison: CopyComparison,
+  onWindow?: (next: number, equal: number) => void,
+): HandoverAttempt {
   let looks = 0;
   for (let from = comparison.from; from <= comparison.to;) {
     const window = await compareWindow(context, { ...comparison, from });
@@ -61,10 +85,7 @@ export async function compare(context: HandoverContext, comparison: CopyComparis
     if (looks === maxLooks) return err({ kind: 'differs', sequence: next });
     if (isDifferent) await sleep(context.deps.clock, 250 * looks * looks, context.signal);
     from = next;
-    context.note({ verifiedTo: next - 1 });
-    tally(context, { verified: context.record.tally.verified + equal });
-    const { firstSeq, lastSeq } = comparison.original;
-    context.report(Math.max(0, next - firstSeq), lastSeq + 1 - firstSeq);
+    onWindow?.(next, equal);
   }
   return done;
 }

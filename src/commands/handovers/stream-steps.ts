@@ -17,7 +17,7 @@ import { err } from '../../lib/result';
 import { streamReply } from '../../wire/ops/change';
 import { getMessage } from '../messages/message';
 import { closeStream } from './close-stream';
-import { compare, removeExtras } from './compare';
+import { compare, compareFirstAgain, removeExtras } from './compare';
 import { holdConsumers, reserveConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
 import { done, type HandoverAttempt } from './site-stream';
@@ -106,8 +106,9 @@ export const closeOriginal: Step = async (context) => {
   }
   if (!isMirrored) return done;
   const copy = await compareRest(context, closed.value, false);
-  if (copy.ok) context.note({ hasExtras: copy.value.messages !== closed.value.messages });
-  return copy.ok ? done : copy;
+  if (!copy.ok) return copy;
+  context.note({ hasExtras: copy.value.messages !== closed.value.messages });
+  return compareFirstAgain(context, closed.value, copy.value);
 };
 
 /** Whether somebody has changed the stream since the plan. The copy would not have that change. */

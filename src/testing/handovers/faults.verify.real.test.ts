@@ -10,7 +10,7 @@ import { temporaryFolder } from '../state-folder';
 import { Conversion, keyOf, type ConversionCase } from './conversion';
 import { startLab, type HandoverLab } from './lab';
 import { useSmallDisks } from './small-disks';
-import { ask } from './traffic';
+import { ask, readAll } from './traffic';
 
 const three = { names: ['n1', 'n2', 'n3'] };
 const ways = {
@@ -136,6 +136,38 @@ describe('under traffic', { timeout: 300_000 }, () => {
     expect(await resumed(saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'differs', sequence: 100 } });
     await lab.control(saved.id, 'takeBack');
     await conversion.judge(await lab.rest(saved.id), plan);
+  });
+
+  it('stops, and deletes nothing, if a stream in memory starts again after it was compared', async () => {
+    const { home } = lab.clusters;
+    const conversion = await new Conversion(lab, {
+      from: { storage: 'memory', num_replicas: 1 },
+      to: { storage: 'file' },
+    }).prepare();
+    const { name, traffic } = conversion;
+    const client = await traffic.connect(conversion.old);
+    const { leader } = (await ask(client, `STREAM.INFO.${name}`))['cluster'] as { leader: string };
+    // An outstanding message holds the conversion at its pause, after the comparison.
+    await ask(client, `CONSUMER.CREATE.${name}.slow`, {
+      stream_name: name,
+      config: { durable_name: 'slow', ack_policy: 'explicit' },
+    });
+    await (await jetstream(client).consumers.get(name, 'slow')).next();
+    const killed = lab.atStep(2, () => lab.service.stop('SIGKILL'));
+    const { id } = await lab.start(conversion.choices);
+    await killed;
+    await traffic.stopPublishing();
+    await home.kill(leader);
+    await home.start(leader);
+    await home.waitUntilHealthy(90_000);
+    await traffic.publish(5);
+    const stored = await readAll(client, name);
+    expect(stored).toHaveLength(5);
+    await lab.startAgain();
+    expect(await lab.rest(id)).toMatchObject({ state: 'stopped', trouble: { kind: 'differs', sequence: 1 } });
+    await lab.control(id, 'abandon');
+    expect(await readAll(client, name)).toEqual(stored);
+    expect((await readAll(client, `${name}_CONVERTING`)).length).toBeGreaterThan(290);
   });
 
   const leaders = [
