@@ -1,4 +1,5 @@
 /** How durable consumers are carried from one stream to another. */
+import { subjectsOverlap } from '../base/subjects';
 import type { JsonObject } from '../config/schema/write';
 import { textsIn, without } from './settings';
 
@@ -64,4 +65,17 @@ export function heldSettings(settings: JsonObject, stream: JsonObject): JsonObje
 
 export function startingAt(settings: JsonObject, sequence: number): JsonObject {
   return { ...without(settings, ['opt_start_time']), deliver_policy: 'by_start_sequence', opt_start_seq: sequence };
+}
+
+/** On a work queue, each consumer starts at the first message, acknowledges each one, and has its subjects to itself. */
+export function unfitForQueue(consumers: readonly Pick<SeenConsumer, 'name' | 'settings'>[]): readonly string[] {
+  const filters = consumers.map(({ settings }) => filtersOf(settings));
+  const overlaps = (at: number) =>
+    filters.some((other, index) => index !== at && other.some((a) => filters[at]?.some((b) => subjectsOverlap(a, b))));
+  return consumers
+    .filter(
+      ({ settings }, at) =>
+        settings['deliver_policy'] !== 'all' || settings['ack_policy'] !== 'explicit' || overlaps(at),
+    )
+    .map(({ name }) => name);
 }

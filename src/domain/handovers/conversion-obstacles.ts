@@ -1,8 +1,8 @@
 import { bucketOf } from '../base/bucket-names';
 import { streamPlace } from '../base/ids';
-import { isAssetName, isSendable, maxNameBytes, subjectsOverlap, utf8Bytes } from '../base/subjects';
+import { isAssetName, isSendable, maxNameBytes, utf8Bytes } from '../base/subjects';
 import { isClosed } from './closed-subject';
-import { filtersOf, isDurable, maxCarriedConsumers, type SeenConsumer } from './consumers';
+import { isDurable, maxCarriedConsumers, unfitForQueue } from './consumers';
 import { isSince, remarksOf, type ObstacleCode } from './plan';
 import type { ConversionDraft } from './plan-conversion';
 import { textsIn } from './settings';
@@ -47,17 +47,4 @@ export function conversionObstacles({ choices, facts, way, room, free }: Convers
     // Servers reserve all of `max_bytes`.
     ['noRoom', free !== null && Math.max(room, maxBytes) > free && Math.max(room, maxBytes)],
   ]);
-}
-
-/** On a work queue, each consumer starts at the first message, acknowledges each one, and has its subjects to itself. */
-function unfitForQueue(consumers: readonly SeenConsumer[]): readonly string[] {
-  const filters = consumers.map(({ settings }) => filtersOf(settings));
-  const overlaps = (at: number) =>
-    filters.some((other, index) => index !== at && other.some((a) => filters[at]?.some((b) => subjectsOverlap(a, b))));
-  return consumers
-    .filter(
-      ({ settings }, at) =>
-        settings['deliver_policy'] !== 'all' || settings['ack_policy'] !== 'explicit' || overlaps(at),
-    )
-    .map(({ name }) => name);
 }

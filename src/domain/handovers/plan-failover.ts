@@ -6,7 +6,7 @@ import type { LocalMs } from '../base/time';
 import { jsonText } from '../config/schema/json-text';
 import type { JsonObject } from '../config/schema/write';
 import { isClosed } from './closed-subject';
-import { isResettable, maxCarriedConsumers, type KeptConsumer } from './consumers';
+import { isResettable, maxCarriedConsumers, unfitForQueue, type KeptConsumer } from './consumers';
 import { failoverSteps } from './course';
 import type { FailoverChoices } from './handover';
 import {
@@ -58,7 +58,9 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
   const from = origin?.stream ?? streamKey(own.domain, own.account, streamName(originName));
   const subjects = subjectsOf(choices, origin);
   const isReached = origin?.seenAt === null;
-  const consumers = origin?.consumers.filter(({ name }) => !facts.consumers.includes(name)) ?? [];
+  const missing = origin?.consumers.filter(({ name }) => !facts.consumers.includes(name)) ?? [];
+  const leftOut = refusedBy(mirror, missing);
+  const consumers = missing.filter(({ name }) => !leftOut.includes(name));
   const behind = Math.max(0, (origin?.lastSeq ?? 0) - mirror.lastSeq);
   const mayStrand = !isReached || !isCopying;
   const obstacles = remarksOf<ObstacleCode>([
@@ -82,7 +84,7 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
     },
     consumers: consumers.length,
     obstacles,
-    notes: notesOf(facts, consumers),
+    notes: notesOf(facts, consumers, leftOut),
     ...(dropsProcessed(mirror, consumers) && { removes: { atLeast: 0, atMost: mirror.messages } }),
   };
   const order = {
@@ -91,9 +93,15 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
     canReset: isSince(here, 14),
     mayStrand,
     consumers: isReached ? [] : consumers,
-    untouched: facts.consumers,
+    untouched: [...facts.consumers, ...leftOut],
   };
   return { plan, order: obstacles.length === 0 ? order : null };
+}
+
+/** The consumers that the servers would not create. They must not keep the others from starting, or hold up a failover. */
+function refusedBy(mirror: SeenStream, consumers: readonly KeptConsumer[]): readonly string[] {
+  if (mirror.settings['retention'] !== 'workqueue') return [];
+  return unfitForQueue(consumers.map(({ name, settings }) => ({ name, settings: settingsIn(settings) })));
 }
 
 /** A work queue or an interest stream does not keep what its new consumers have processed on the origin. */
@@ -103,7 +111,11 @@ function dropsProcessed({ settings, messages }: SeenStream, consumers: readonly 
 
 const keptLimits = ['retention', 'storage', 'num_replicas', 'max_age', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];
 
-function notesOf({ mirror, here, origin, consumers: own }: FailoverFacts, consumers: readonly KeptConsumer[]) {
+function notesOf(
+  { mirror, here, origin, consumers: own }: FailoverFacts,
+  consumers: readonly KeptConsumer[],
+  leftOut: readonly string[],
+) {
   const isAway = origin !== null && origin.seenAt !== null;
   const changed = consumers.filter(({ settings }) => !(isSince(here, 14) && isResettable(settingsIn(settings))));
   return remarksOf<NoteCode>([
@@ -115,6 +127,8 @@ function notesOf({ mirror, here, origin, consumers: own }: FailoverFacts, consum
     ['originAway', isAway],
     ['originUnknown', origin === null],
     ['positionsAged', isAway && consumers.length],
+    ['redelivery', !isAway && consumers.reduce((sum, one) => sum + one.delivered - one.floor, 0)],
+    ['consumersLeftOut', leftOut],
     ['policyChanges', mirror.settings['retention'] === 'workqueue' ? [] : changed.map(({ name }) => name)],
     ['consumersStay', own.filter((name) => origin?.consumers.some((one) => one.name === name))],
     ['ownLimits', keptLimits.filter((name) => origin !== null && origin.settings[name] !== mirror.settings[name])],

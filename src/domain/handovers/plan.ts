@@ -88,6 +88,7 @@ export type NoteCode =
   | 'originUnknown'
   | 'positionsAged'
   | 'consumersStay'
+  | 'consumersLeftOut'
   | 'ownLimits'
   | 'forgetsIds'
   | 'clientsStay'

@@ -180,8 +180,26 @@ describe('the plan of a failover', () => {
     expect(stranded).toMatchObject([{ stranded: { most: 0 } }, open, open]);
   });
 
+  it('says how many messages the consumers of an origin that responds get again', () => {
+    const consumers = [{ name: 'a', settings: '{}', floor: 60, delivered: 67 }];
+    const { notes } = failOver({ origin: { ...origin, consumers } }).plan;
+    expect(notes).toContainEqual({ code: 'redelivery', amount: 7, names: [] });
+  });
+
+  it('names and leaves out the consumers that a mirror cannot have because it is a work queue', () => {
+    const consumers = [
+      consumer('a', { filter_subject: 's.a' }),
+      consumer('b', { filter_subject: 's.b', ack_policy: 'none' }),
+    ].map(({ name, settings }) => ({ name, settings: JSON.stringify(settings), floor: 0, delivered: 0 }));
+    const mirror = stream({ mirror: { name: 'S' }, retention: 'workqueue' });
+    const { plan, order } = failOver({ origin: { ...origin, consumers }, mirror });
+    expect(plan.notes).toContainEqual({ code: 'consumersLeftOut', amount: 1, names: ['b'] });
+    expect([plan.consumers, order?.untouched]).toEqual([1, ['b']]);
+  });
+
   it('counts what a mirror that is a work queue drops when it gets its consumers', () => {
-    const withConsumer = { ...origin, consumers: [{ name: 'a', settings: '{}', floor: 60, delivered: 60 }] };
+    const settings = JSON.stringify(consumer('a').settings);
+    const withConsumer = { ...origin, consumers: [{ name: 'a', settings, floor: 60, delivered: 60 }] };
     const queue = stream({ mirror: { name: 'S' }, retention: 'workqueue' });
     expect(failOver({ origin: withConsumer, mirror: queue }).plan.removes).toEqual({ atLeast: 0, atMost: 100 });
     expect(failOver({ origin: withConsumer }).plan.removes).toBeUndefined();

@@ -20,6 +20,7 @@ const warnings: readonly NoteCode[] = [
   'diskAndMemory',
   'crashAfterUpdate',
   'policyChanges',
+  'consumersLeftOut',
   'originAway',
   'originUnknown',
   'originConsumers',

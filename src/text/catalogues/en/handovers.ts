@@ -198,6 +198,8 @@ export default {
     positionsAged:
       'Each consumer starts where it was last seen, and never after the mirror’s last message. It skips nothing, but gets again what it has processed since.',
     consumersStay: 'These consumers already exist on the mirror, and stay as they are: {{names}}.',
+    consumersLeftOut:
+      'The mirror is a work queue, on which a consumer must deliver all messages, acknowledge each one, and share no subject with another. These consumers do not, and are not created: {{names}}.',
     ownLimits: 'The mirror keeps its own settings, of which these differ from the origin’s: {{names}}.',
     forgetsIds:
       'A promoted mirror does not know the IDs of its messages. If a publisher repeats a message from before the switch, because it got no acknowledgement, that message is stored twice.',
