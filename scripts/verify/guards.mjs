@@ -87,7 +87,10 @@ export const guards = {
     'src/domain/cluster/model/upstream',
     `${diagnosis}/work/upstream`,
   ],
-  plans: [...peerChanges, 'src/domain/actions/rules/', 'src/domain/config/removal/'],
+  plans: [
+    ...peerChanges,
+    ...within('src', 'domain/actions/rules/ domain/config/removal/ commands/handovers/ domain/handovers/'),
+  ],
   quiet: ['src/engine/modules/diagnosis/', ...within('src/domain/cluster', 'balance/ incidents/ lag/')],
   demo: ['scripts/start.mjs', 'scripts/demo/', 'scripts/serve/demo-', 'src/app/demo/', 'src/state/demo/'],
   repairs: ['src/text/findings/', 'src/domain/actions/commands/rebuild'],

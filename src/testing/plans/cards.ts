@@ -48,7 +48,7 @@ function consumerEdit(setting: string, { needs, from, change }: Edit): Card {
   };
 }
 
-const times = (count: number, one: Card) => Array.from({ length: count }, () => one);
+export const times = (count: number, one: Card) => Array.from({ length: count }, () => one);
 
 const editCards = (edits: Readonly<Record<string, Edit>>, cardOf: typeof streamEdit) =>
   Object.entries(edits).flatMap(([setting, edit]) => times(edit.copies ?? 1, cardOf(setting, edit)));

@@ -54,8 +54,28 @@ type Detailed =
   | { readonly kind: 'streamScale'; readonly replicas: number }
   | { readonly kind: 'streamMove'; readonly from: string };
 
+/** `change`: in which settings the stream that takes over may differ. */
+export type HandoverWish = {
+  readonly change: Pick<StreamScene, 'storage' | 'retention'> & { readonly num_replicas: number };
+} & (
+  | { readonly kind: 'streamConvert'; readonly isRenamed: boolean }
+  | { readonly kind: 'streamFailOver' }
+  | { readonly kind: 'originComeBack'; readonly mirroredFrom: number }
+);
+
 export type PlainKind = Exclude<CommandKind, Detailed['kind']>;
-export type Wish = Detailed | { readonly kind: PlainKind };
+export type CommandWish = Detailed | { readonly kind: PlainKind };
+export type Wish = CommandWish | HandoverWish;
+
+export function isHandover(wish: Wish): wish is HandoverWish {
+  return wish.kind === 'streamConvert' || wish.kind === 'streamFailOver' || wish.kind === 'originComeBack';
+}
+
+/** The settings that a wish gives its stream. */
+export function streamChangeOf(wish: Wish): Settings {
+  if (wish.kind === 'streamScale') return { num_replicas: wish.replicas };
+  return wish.kind === 'streamUpdate' || isHandover(wish) ? wish.change : {};
+}
 
 export interface PlanCase extends StreamScene {
   readonly wish: Wish;

@@ -58,6 +58,20 @@ export interface Kill {
   readonly backAt: number | null;
 }
 
+export interface JudgedPlan extends Partial<
+  Pick<Plan, 'effect' | 'risk' | 'removes' | 'losesPositions' | 'losesAcks' | 'mayThinReplica' | 'detour'>
+> {
+  readonly permit: { readonly kind: 'allowed' } | { readonly kind: 'refused'; readonly reason: string };
+  /** It says that each consumer continues from its ack floor. */
+  readonly redelivers?: true;
+}
+
+export interface Planned {
+  readonly plan: JudgedPlan;
+  /** `home`: the stream that has taken over the messages, if another can. */
+  readonly run: () => Promise<{ readonly outcome: Outcome; readonly home?: string }>;
+}
+
 export interface Evidence {
   readonly case: PlanCase;
   /** Of the servers. */
@@ -70,10 +84,7 @@ export interface Evidence {
   readonly after: Reading;
   /** Servers remove exhausted messages at any time, so only these were surely there to be counted. */
   readonly idsAfterPlan: readonly number[];
-  readonly plan: Pick<
-    Plan,
-    'permit' | 'effect' | 'risk' | 'removes' | 'losesPositions' | 'losesAcks' | 'mayThinReplica' | 'detour'
-  >;
+  readonly plan: JudgedPlan;
   /** `null`: the plan was refused. */
   readonly outcome: Outcome | null;
   readonly times: { readonly planned: number; readonly ended: number; readonly read: number };

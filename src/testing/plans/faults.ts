@@ -4,7 +4,7 @@ import { request } from '../../../scripts/cluster/request.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { tagsOf, victim } from './case';
 import type { Kill } from './evidence';
-import { longestHeadStart, type Round } from './rounds';
+import type { Round } from './rounds';
 import { survivor, type PlanWorld } from './world';
 
 export class Faults {
@@ -45,7 +45,7 @@ export class Faults {
     if (this.round.fault !== 'crash' || one === undefined || !this.#awaited.has(one.name)) return;
     this.stopAwaiting(one.name);
     await this.#countdown;
-    await sleep(longestHeadStart - one.headStart);
+    await sleep(this.round.longestHeadStart - one.headStart);
   }
 
   stopAwaiting(name: string): void {
@@ -55,7 +55,7 @@ export class Faults {
 
   /** Resolves once the servers that return are running again. */
   async during(outcomes: Promise<unknown>): Promise<void> {
-    const { fault, downFor } = this.round;
+    const { fault, downFor, longestHeadStart } = this.round;
     if (fault === 'crash') {
       await this.#countdown;
       await sleep(longestHeadStart + 2);

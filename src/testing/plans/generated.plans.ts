@@ -6,9 +6,10 @@ import type { Line } from '../../../scripts/nats-server/lines.mjs';
 import { cacheDirectory } from '../../../scripts/setup/run.mjs';
 import { createCommands } from '../../commands/create-commands';
 import { prove } from '../proofs';
+import { isHandover } from './case';
 import type { Evidence } from './evidence';
 import { playRound, type Trial } from './play';
-import { dealRounds, type Round } from './rounds';
+import { dealHandovers, dealRounds, type Round } from './rounds';
 import { counted, describeBreaches, gapsIn, resultOf, tableOf } from './tally';
 
 /** `vitest.config.ts` has a project for each line, so that each has a process of its own. */
@@ -21,7 +22,7 @@ const count = Number(process.env['CONCLAVE_PLAN_COUNT'] ?? (only ? 1000 : 120));
 setMaxListeners(1000);
 
 function chosen(round: Round): readonly Round[] {
-  const cases = round.cases.filter(({ name }) => only?.includes(name) ?? true);
+  const cases = round.cases.filter(({ name }) => only?.some((start) => name.startsWith(start)) ?? true);
   return cases.length === 0 ? [] : [round.isShared ? round : { ...round, cases }];
 }
 
@@ -55,13 +56,16 @@ test(`plans name what they remove on nats-server ${line}`, { timeout: 1_800_000 
       cases.push(...played.slice(0, round.isShared ? 1 : undefined).map(({ evidence }) => evidence));
     }
   }
-  const dealt = dealRounds(seed, line, count);
-  const [small, large] = [dealt.small.flatMap(chosen), dealt.large.flatMap(chosen)];
+  const [dealt, handovers] = [dealRounds(seed, line, count), dealHandovers(seed, line, count)];
+  const [small, large] = [dealt.small.flatMap(chosen), [...dealt.large, ...handovers].flatMap(chosen)];
   await Promise.all([playAll(small).then(() => playAll(large)), playAll(large), playAll(large)]);
 
   const wrong = trials.filter(({ verdict }) => verdict.breaches.length > 0);
   const isWrong = (one: Evidence) => wrong.some(({ evidence }) => evidence.plan === one.plan);
-  for (const one of cases) prove(line, one.case.wish.kind, `${isWrong(one) ? 'wrong: ' : ''}${resultOf(one)}`);
+  for (const one of cases) {
+    const { wish } = one.case;
+    if (!isHandover(wish)) prove(line, wish.kind, `${isWrong(one) ? 'wrong: ' : ''}${resultOf(one)}`);
+  }
   const report = [
     title,
     tableOf(cases),

@@ -326,3 +326,36 @@ describe('outcomes', () => {
     expect(broken(move, { ...heldUp, config: noted, kill: null })).toEqual(['configuration']);
   });
 });
+
+describe('handovers', () => {
+  const change = { storage: 'file', retention: 'limits', num_replicas: 1 } as const;
+  const convert: Wish = { kind: 'streamConvert', change, isRenamed: true };
+  const fates: readonly Fate[] = ['acked', 'outstanding', 'acked'];
+  const at = (delivered: number) => ({ position: { delivered, ackPending: 0 } });
+  const named = { plan: { redelivers: true } } as const;
+
+  it('finds a lost message, and a setting that is not as planned', () => {
+    expect(broken(convert, { left: range(1, 9) })).toEqual(['verifiedAfterLoss']);
+    expect(broken(convert, { config: { storage: 'memory' } })).toEqual(['configuration']);
+  });
+
+  it('lets a consumer start again at its ack floor only if the plan says so', () => {
+    expect(broken(convert, at(1), fates)).toEqual(['verifiedAfterLoss']);
+    expect(broken(convert, { ...at(1), ...named }, fates)).toEqual([]);
+  });
+
+  it('finds a consumer that starts before or after its ack floor', () => {
+    expect(broken(convert, { ...at(0), ...named }, fates)).toEqual(['verifiedAfterLoss']);
+    expect(broken(convert, { ...at(3), ...named }, fates)).toEqual(['verifiedAfterLoss']);
+  });
+
+  it('holds what a new retention or a deleted origin removes to the count of the plan', () => {
+    const toQueue: Wish = { ...convert, change: { ...change, retention: 'workqueue' } };
+    const comeBack: Wish = { kind: 'originComeBack', change, mirroredFrom: 2 };
+    for (const wish of [toQueue, comeBack]) {
+      const story = { left: range(2, 10), config: wish.change };
+      expect(broken(wish, story)).toEqual(['tooMany']);
+      expect(broken(wish, { ...story, plan: removes(0, 1) })).toEqual([]);
+    }
+  });
+});

@@ -1,5 +1,5 @@
 /** Compares what a plan named, and what its outcome claimed, with what happened on the servers. */
-import { keysOf, streamSettings, type Settings, type Wish } from './case';
+import { isHandover, keysOf, streamChangeOf, streamSettings, type Settings, type Wish } from './case';
 import { wasSent, type Evidence, type FoundLoss } from './evidence';
 import { holdersOf, reasonOfKill, wasOnlyInKilledMemory } from './kill-losses';
 import { goneMessages, listed, lossesIn } from './losses';
@@ -58,7 +58,7 @@ function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   const { plan, outcome, kill, times, case: scene } = evidence;
   const { effect, risk, losesPositions = [], mayThinReplica = [] } = plan;
   if (wasSent(evidence)) {
-    if (effect.kind === 'serverGoes' && effect.lost.some(({ name }) => name === scene.name))
+    if (effect?.kind === 'serverGoes' && effect.lost.some(({ name }) => name === scene.name))
       return 'the plan named the stream';
     if (scene.wish.kind === 'streamCancelMove' && plan.removes !== undefined) return 'the plan named the old replica';
     if (scene.retention === 'interest' && plan.removes?.upstreams !== undefined) return 'the plan named the upstream';
@@ -102,6 +102,7 @@ function couldBeSeen({ kill, times, after, version }: Evidence, loss: FoundLoss)
 
 function changesPeers(wish: Wish): boolean {
   if (wish.kind === 'streamUpdate') return wish.setting === 'replicas' || wish.setting === 'placement';
+  if (wish.kind === 'streamConvert') return true;
   return wish.kind === 'streamMove' || wish.kind === 'streamScale' || wish.kind === 'streamPeerRemove';
 }
 
@@ -125,20 +126,16 @@ function misconfigured(evidence: Evidence): readonly Breach[] {
   const { config } = after;
   // With these outcomes, Conclave says that a person has to finish the change.
   const isHandedOver = outcome?.kind === 'notVerified' && ['dataMissing', 'settingsLeft'].includes(outcome.reason);
-  if (config === null || isHandedOver) return [];
+  if (config === null || isHandedOver || (isHandover(wish) && outcome?.kind === 'failed')) return [];
   const isRunning = outcome?.kind === 'notVerified' && outcome.reason === 'running';
   // A restarted server can hold a change up for good. Its temporary settings must then be noted for the finding.
   const isHeldUp = isRunning && kill !== null;
   if (isHeldUp && JSON.stringify(config['metadata'] ?? {}).includes('conclave.real-settings')) return [];
   const old = streamSettings(scene);
-  const planned = {
-    ...old,
-    ...(wish.kind === 'streamUpdate' && wish.change),
-    ...(wish.kind === 'streamScale' && { num_replicas: wish.replicas }),
-  };
+  const planned = { ...old, ...streamChangeOf(wish) };
   const isDue = outcome?.kind === 'verified' || (isRunning && !isHeldUp);
   const allowed = isDue ? [planned] : wasSent(evidence) ? [old, planned] : [old];
-  const fields = ['retention', 'num_replicas', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];
+  const fields = ['retention', 'storage', 'num_replicas', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];
   const shown = (settings: Settings) => JSON.stringify(fields.map((field) => settings[field] ?? -1));
   if (allowed.some((one) => shown(one) === shown(config))) return [];
   return [{ rule: 'configuration', text: `${fields.join(', ')} are ${shown(config)}, not ${shown(allowed.at(-1)!)}` }];

@@ -1,5 +1,5 @@
 /** What a kill loses by itself, whatever Conclave does. Each reason is as narrow as the servers' guarantees. */
-import type { StreamScene, Wish } from './case';
+import { isHandover, type PlanCase, type Wish } from './case';
 import { wasSent, type Evidence, type FoundLoss, type Reading } from './evidence';
 
 export function reasonOfKill(evidence: Evidence, { kind, consumer, server }: FoundLoss): string | null {
@@ -38,7 +38,8 @@ export function wasOnlyInKilledMemory(evidence: Evidence, consumer: string | nul
   return isInMemory(evidence.case, consumer) && wasOnlyOnKilled(evidence, consumer);
 }
 
-function isInMemory({ storage, readers }: StreamScene, consumer: string | null): boolean {
+function isInMemory({ storage, readers, wish }: PlanCase, consumer: string | null): boolean {
+  if (isHandover(wish) && wish.change.storage === 'memory') return true;
   return storage === 'memory' || readers.some(({ name, settings }) => name === consumer && 'mem_storage' in settings);
 }
 

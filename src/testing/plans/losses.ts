@@ -43,7 +43,7 @@ function lostPositions(
   reader: SceneConsumer,
   needed: readonly SentMessage[],
 ): readonly FoundLoss[] {
-  const { ledger, after, case: scene } = evidence;
+  const { ledger, after, plan, case: scene } = evidence;
   const { name: consumer } = reader;
   const { wish } = scene;
   const isSent = wasSent(evidence);
@@ -58,13 +58,17 @@ function lostPositions(
 
   const owed = needed.filter((one) => stateOf(evidence, reader, one, 'end', isSent) === 'needed');
   const deliveries = isTarget && wish.kind === 'consumerReset' ? undefined : ledger.deliveries.get(consumer);
-  const acked = ledger.published.filter(({ id, seq }) => {
-    const delivery = deliveries?.get(id);
-    return seq !== null && delivery?.fate === 'acked' && delivery.isConfirmed;
-  });
-  const ackedEarly = acked.filter(({ id }) => deliveries?.get(id)?.isTraffic === false);
   const isOwn = ({ topic }: SentMessage) =>
     (isTarget && wish.kind === 'consumerUpdate') || (reader.topic ?? topic) === topic;
+  const isAcked = ({ id, seq }: SentMessage) => {
+    const delivery = deliveries?.get(id);
+    return seq !== null && delivery?.fate === 'acked' && delivery.isConfirmed;
+  };
+  // A consumer that starts again at its ack floor has to keep only what lies below it, and what it could get again.
+  const floor = ledger.published.find((one) => isOwn(one) && !isAcked(one))?.id ?? Infinity;
+  const isKept = ({ id }: SentMessage) => !(isSent && plan.redelivers) || (id < floor && after.ids.includes(id));
+  const acked = ledger.published.filter((one) => isAcked(one) && isKept(one));
+  const ackedEarly = acked.filter(({ id }) => deliveries?.get(id)?.isTraffic === false);
   // A follower's ack floor can stay behind, so a position is what was delivered and how much of that is outstanding.
   const forgets = ({ delivered, ackPending }: ReportedPosition, done: readonly SentMessage[]) => {
     const open = ledger.published.filter((one) => isOwn(one) && (one.seq ?? 0) <= delivered && !done.includes(one));

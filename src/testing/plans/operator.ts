@@ -2,18 +2,25 @@
 import { Events } from 'nats.ws';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
-import { rescueChecks, type Command, type Outcome, type Plan } from '../../domain/actions/commands/command';
+import { rescueChecks, type Command, type Plan } from '../../domain/actions/commands/command';
 import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
 import { serverName } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
-import { account, domain, keysOf, readerSettings, streamSettings, victim, type PlanCase } from './case';
+import {
+  account,
+  domain,
+  isHandover,
+  keysOf,
+  readerSettings,
+  streamSettings,
+  victim,
+  type CommandWish,
+  type PlanCase,
+} from './case';
+import type { Planned } from './evidence';
+import { planHandover } from './handovers';
 import { backUpAndDelete } from './restore';
 import type { OpenConclave, PlanWorld } from './world';
-
-interface Planned {
-  readonly plan: Plan;
-  readonly run: () => Promise<Outcome>;
-}
 
 /** Refusals that only mean that Conclave has not yet seen what the round has done. */
 const unseen: readonly RefusalReason[] = [
@@ -24,10 +31,13 @@ const unseen: readonly RefusalReason[] = [
 /** Waits for up to `patience` ms for a refusal to pass, as a person with the dialog open would. */
 export async function planCase(
   world: PlanWorld,
-  { page, finish }: OpenConclave,
+  conclave: OpenConclave,
   one: PlanCase,
   patience: number,
 ): Promise<Planned> {
+  const { wish } = one;
+  if (isHandover(wish)) return planHandover(world, conclave, one, wish);
+  const { page, finish } = conclave;
   const deadline = Date.now() + patience;
   async function planOf(command: Command): Promise<Plan> {
     const decided = async () => {
@@ -41,25 +51,25 @@ export async function planCase(
     return waitFor(decided, { what: `a plan for ${one.name}`, timeoutMs: patience + 30_000, intervalMs: 1000 });
   }
 
-  if (one.wish.kind === 'streamRestore') {
-    const { command, restore } = await backUpAndDelete(world, page, one.name);
+  if (wish.kind === 'streamRestore') {
+    const { command, restore } = await backUpAndDelete(world, conclave, one.name);
     const plan = await planOf(command);
-    return { plan, run: () => restore(plan) };
+    return { plan, run: async () => ({ outcome: await restore(plan) }) };
   }
-  let plan = await planOf(await commandOf(world, one));
+  let plan = await planOf(await commandOf(world, one, wish));
   const { command, effect } = plan;
   if (command.kind === 'serverRemove' && effect.kind === 'serverGoes')
     plan = await planOf({ ...command, givenUp: { streams: effect.lost.length, accounts: effect.unknownAccounts } });
   const run = async () => {
     const outcome = await page.call('runCommand', plan);
     if (!outcome.ok) throw new Error(outcome.error.code);
-    return finish(plan, outcome.value);
+    return { outcome: await finish(plan, outcome.value) };
   };
   return { plan, run };
 }
 
-async function commandOf(world: PlanWorld, one: PlanCase): Promise<Command> {
-  const { name, wish, readers } = one;
+async function commandOf(world: PlanWorld, one: PlanCase, wish: CommandWish): Promise<Command> {
+  const { name, readers } = one;
   const { stream, consumer } = keysOf(name, readers[0]?.name);
   const server = serverName(victim);
   switch (wish.kind) {

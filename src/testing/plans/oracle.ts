@@ -46,6 +46,7 @@ export class Oracle {
     return (await this.#next).filter(({ stream }) => stream === name);
   }
 
+  /** A stream that has taken over from another is named after it: `P0001_NEW` has the subjects `P0001.*`. */
   async read(name: string): Promise<Reading> {
     const replicas = await this.replicas(name);
     const unread = (error: unknown) => ({ config: null, ids: [], replicas, failure: String(error) });
@@ -73,7 +74,7 @@ export class Oracle {
     for (let seq = 1; ;) {
       const { message } = await this.world.api<{ message: { seq: number; data?: string } }>(
         `STREAM.MSG.GET.${name}`,
-        { seq, next_by_subj: `${name}.*` },
+        { seq, next_by_subj: `${name.split('_')[0]}.*` },
         noMessage,
       );
       if (message === undefined) return ids;

@@ -62,8 +62,9 @@ async function play(
         const read = await oracle.read(known.case.name);
         const idsAfterPlan = read.failure === undefined ? read.ids : known.before.ids;
         working.push(application.runTraffic(traffic.signal));
-        const outcome = made.permit.kind === 'allowed' ? await run() : null;
-        return { ...known, idsAfterPlan, ledger: application.ledger, plan: made, outcome, planned, ended: Date.now() };
+        const { outcome = null, home = known.case.name } = made.permit.kind === 'allowed' ? await run() : {};
+        const { ledger } = application;
+        return { ...known, idsAfterPlan, ledger, plan: made, outcome, home, planned, ended: Date.now() };
       } finally {
         faults.stopAwaiting(known.case.name);
       }
@@ -74,8 +75,8 @@ async function play(
   await Promise.all(working);
 
   return Promise.all(
-    ended.map(({ planned, ended: at, ...known }) =>
-      judgeAtRest(oracle, known.case.name, (after) => ({
+    ended.map(({ planned, ended: at, home, ...known }) =>
+      judgeAtRest(oracle, home, (after) => ({
         ...known,
         after,
         version: world.cluster.version,

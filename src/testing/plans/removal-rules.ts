@@ -1,5 +1,14 @@
 /** Which messages a server may remove by its documented rules. It shares no code with Conclave's own calculation. */
-import { hour, keysOf, messageBytes, readerSettings, streamSettings, type SceneConsumer, type Settings } from './case';
+import {
+  hour,
+  keysOf,
+  messageBytes,
+  readerSettings,
+  streamChangeOf,
+  streamSettings,
+  type SceneConsumer,
+  type Settings,
+} from './case';
 import { wasSent, type Evidence, type SentMessage } from './evidence';
 import { wasOnlyInKilledMemory } from './kill-losses';
 
@@ -27,6 +36,7 @@ function byRequest(evidence: Evidence, message: SentMessage, moment: Horizon): b
   const { wish, retention } = evidence.case;
   if (wish.kind === 'streamDelete') return true;
   if (wish.kind === 'messageDelete') return message.seq === wish.sequence;
+  if (wish.kind === 'originComeBack') return (message.seq ?? 0) < wish.mirroredFrom;
   // A stream that copies a work queue is one of its consumers.
   if (wish.kind === 'streamCreate') return retention === 'workqueue' && !('subjects' in wish.config);
   if (wish.kind !== 'streamPurge') return false;
@@ -54,7 +64,7 @@ function isOverLimit(evidence: Evidence, message: SentMessage, moment: Horizon, 
 
 function byConfiguration(evidence: Evidence, message: SentMessage, moment: Horizon, isChanged: boolean): boolean {
   const { wish, readers } = evidence.case;
-  const config = { ...streamSettings(evidence.case), ...(isChanged && wish.kind === 'streamUpdate' && wish.change) };
+  const config = { ...streamSettings(evidence.case), ...(isChanged && streamChangeOf(wish)) };
   if (isOverLimit(evidence, message, moment, config)) return true;
   const states = readers.map((reader) => stateOf(evidence, reader, message, moment, isChanged));
   if (config['retention'] === 'workqueue') return states.includes('done');
@@ -68,7 +78,8 @@ function byConfiguration(evidence: Evidence, message: SentMessage, moment: Horiz
 function newerThan(evidence: Evidence, { id }: SentMessage, moment: Horizon) {
   const { case: scene, ledger, before, firstOfTraffic, plan, times } = evidence;
   const { wish, retention, readers } = scene;
-  const mayStoreAll = retention !== 'interest' || /Update|Create/.test(wish.kind);
+  const { retention: later = retention } = streamChangeOf(wish);
+  const mayStoreAll = retention !== 'interest' || later !== 'interest' || /Update|Create/.test(wish.kind);
   const isWanted = ({ topic }: SentMessage) => mayStoreAll || readers.some((one) => (one.topic ?? topic) === topic);
   const isOnDetour = ({ sentAt }: SentMessage) => plan.detour === true && wasSent(evidence) && sentAt <= times.ended;
   const isThere = (one: SentMessage) =>
@@ -97,7 +108,7 @@ export function stateOf(
   if (isWidenedTo && (seq ?? 0) <= furthestDelivery(evidence, reader)) return 'done';
   if (!takes(config, subject) || !takes({ ...config, ...change }, subject)) return 'unwanted';
   if (wish?.kind === 'consumerDelete' || expires(change)) return 'unwanted';
-  if (wish?.kind === 'consumerReset' && plan.effect.kind === 'consumerResets' && (seq ?? 0) < Number(plan.effect.to))
+  if (wish?.kind === 'consumerReset' && plan.effect?.kind === 'consumerResets' && (seq ?? 0) < Number(plan.effect.to))
     return 'done';
   const delivery = ledger.deliveries.get(reader.name)?.get(id);
   if (delivery === undefined || (delivery.isTraffic && moment === 'plan')) return 'needed';

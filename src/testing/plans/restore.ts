@@ -2,12 +2,11 @@
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { restoreCommand, restoreDraftOf } from '../../domain/backups/restore-draft';
 import type { Outcome, Plan } from '../../domain/actions/commands/command';
-import { clientPage, ended, follow, type ClientPage } from '../engine/client-page';
+import { ended, follow } from '../engine/client-page';
 import type { TestPage } from '../engine/test-page';
 import { account, domain, keysOf } from './case';
-import { streamNotFound, type PlanWorld } from './world';
+import { streamNotFound, type OpenConclave, type PlanWorld } from './world';
 
-const clients = new WeakMap<TestPage, Promise<ClientPage>>();
 /** A page runs only a few jobs at a time. */
 const turns = new WeakMap<TestPage, Promise<unknown>>();
 
@@ -17,9 +16,8 @@ function inTurn<T>(page: TestPage, job: () => Promise<T>): Promise<T> {
   return turn;
 }
 
-export async function backUpAndDelete({ cluster, insist }: PlanWorld, page: TestPage, name: string) {
-  if (!clients.has(page)) clients.set(page, clientPage(page, 'APP', cluster.logins.app));
-  const { value } = await clients.get(page)!;
+export async function backUpAndDelete({ insist }: PlanWorld, { page, client }: OpenConclave, name: string) {
+  const { value } = await client();
   const args = { stream: keysOf(name).stream, consumers: true, check: true };
   const { report } = await inTurn(page, async () => {
     const job = await waitFor(() => value('startJob', { kind: 'backup', args }), { what: `a backup of ${name}` });

@@ -3,7 +3,7 @@ import type { CommandKind } from '../../domain/actions/commands/command';
 import { consumerFields } from '../../domain/config/consumer/fields';
 import type { ConfigFields } from '../../domain/config/schema/field';
 import { streamFields } from '../../domain/config/stream/fields';
-import { dealRounds } from './rounds';
+import { dealHandovers, dealRounds } from './rounds';
 
 /** The compiler asks for each new action here. */
 const actions: Record<CommandKind, true> = {
@@ -47,6 +47,13 @@ it('deals the same cases for a seed, whatever their number', () => {
 
 it('has every action in the smallest run', () => {
   expect(new Set(casesOf(1, 1).map(({ wish }) => wish.kind))).toEqual(new Set(Object.keys(actions)));
+});
+
+it('has every handover in the smallest run, on the lines that can do one', () => {
+  const kindsOn = (line: string) =>
+    dealHandovers(1, line, 1).flatMap(({ cases }) => cases.map(({ wish }) => wish.kind));
+  expect(new Set(kindsOn('2.12'))).toEqual(new Set(['streamConvert', 'streamFailOver', 'originComeBack']));
+  expect(kindsOn('2.11')).toEqual([]);
 });
 
 it.each([

@@ -1,7 +1,9 @@
 /** Deals the cases of a seed into rounds. A round has a cluster of its own, on which its cases run side by side. */
+import { isAtLeast } from '../../../scripts/cluster/version.mjs';
 import { Random } from '../asset-config/random';
 import { deck, firstCards, outageCards, peerCards, plain, restoreCards, type Card } from './cards';
 import { shuffled, type Needs, type PlanCase, type PlainKind } from './case';
+import { handoverCards } from './handover-cards';
 
 /**
  * - `crash`: a server is killed just after the requests, and started again with its disk.
@@ -16,28 +18,45 @@ export interface Round {
   /** How long a crashed server stays down (ms). */
   readonly downFor: number;
   readonly cases: readonly PlanCase[];
+  /** The longest that a case can have (ms). */
+  readonly longestHeadStart: number;
   /** One command concerns the streams of all cases, and they count as one. */
   readonly isShared: boolean;
 }
 
 /** In ms. */
-export const longestHeadStart = 3000;
-const headStarts = [0, 5, 15, 40, 100, 250, 600, 1500, longestHeadStart];
+const commandHeadStarts = [0, 5, 15, 40, 100, 250, 600, 1500, 3000];
+/** A handover takes most of its steps after it has waited 10 s for outstanding acknowledgements. */
+const handoverHeadStarts = [0, 250, 1500, 5000, ...Array.from({ length: 12 }, (_, at) => 10_250 + 400 * at)];
 const perRound = 50;
+
+/** Returns a function that makes the next round. The names of its cases begin with the prefix. */
+function dealer(random: Random, line: string, prefix: string, headStarts: readonly number[]) {
+  let dealt = 0;
+  return (fault: RoundFault, cards: readonly Card[], isShared = false): Round => ({
+    fault,
+    isShared,
+    downFor: random.pick([2000, 10_000, 12_000]),
+    longestHeadStart: Math.max(...headStarts),
+    cases: cards.map((card) => ({
+      ...card(random, `${prefix}${String(++dealt).padStart(4, '0')}`, line),
+      headStart: random.pick(headStarts),
+    })),
+  });
+}
+
+/** Two rounds for each 120 of `count`. Before 2.12, a stream can neither be converted within its account nor promoted. */
+export function dealHandovers(seed: number, line: string, count: number): readonly Round[] {
+  const roundOf = dealer(new Random(seed), line, 'H', handoverHeadStarts);
+  const pairs = isAtLeast(line, 2, 12) ? Math.ceil(count / 120) : 0;
+  const pair = () => [roundOf('none', handoverCards.none), roundOf('crash', handoverCards.crash)];
+  return Array.from({ length: pairs }, pair).flat();
+}
 
 /** A case is the same for a seed and a line, whatever the count. The rounds hold at least `count` cases. */
 export function dealRounds(seed: number, line: string, count: number) {
   const random = new Random(seed);
-  let dealt = 0;
-  const roundOf = (fault: RoundFault, cards: readonly Card[], isShared = false): Round => ({
-    fault,
-    isShared,
-    downFor: random.pick([2000, 10_000, 12_000]),
-    cases: cards.map((card) => ({
-      ...card(random, `P${String(++dealt).padStart(4, '0')}`, line),
-      headStart: random.pick(headStarts),
-    })),
-  });
+  const roundOf = dealer(random, line, 'P', commandHeadStarts);
   const pile: Card[] = [];
   const filled = (cards: readonly Card[], size = perRound) => {
     if (pile.length < size) pile.push(...shuffled(random, deck));

@@ -1,9 +1,11 @@
 /** What became of the cases of a run, so that a run of nothing but refusals cannot pass. */
 import { summarizeOutcome } from '../proofs';
+import { isHandover } from './case';
 import { wasSent, type Evidence } from './evidence';
 import type { Trial } from './play';
 
-export function resultOf({ plan, outcome }: Evidence): string {
+export function resultOf({ plan, outcome, case: one }: Evidence): string {
+  if (outcome?.kind === 'failed' && isHandover(one.wish)) return outcome.description;
   if (outcome !== null) return summarizeOutcome(outcome);
   return `refused (${plan.permit.kind === 'refused' ? plan.permit.reason : ''})`;
 }

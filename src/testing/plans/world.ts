@@ -1,5 +1,6 @@
 /** Four real servers, a client of the account `APP`, and Conclave's engine as an administrator. */
 import '../engine/websocket';
+import { expect } from 'vitest';
 import { startCluster } from '../../../scripts/cluster/cluster.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { connectAs } from '../../../scripts/demo/client.mjs';
@@ -8,7 +9,12 @@ import type { Line } from '../../../scripts/nats-server/lines.mjs';
 import type { Outcome, Plan } from '../../domain/actions/commands/command';
 import { rescueAfter } from '../../domain/actions/rules/meta-rescue';
 import type { CommandFactory, EngineDeps } from '../../engine/deps';
+import type { OpHandler } from '../../engine/serving/op-server';
+import type { EngineModule, ModuleContext } from '../../engine/session/module';
+import { noOtherClusters } from '../../service/handovers/other-sites';
+import { ServedHandovers } from '../../service/handovers/served-handovers';
 import { connectTransport } from '../../transport/connect';
+import { clientPage, type ClientPage } from '../engine/client-page';
 import { startTestPage } from '../engine/test-page';
 import { leaderlessLonger } from '../leaderless';
 import { account, servers, tagsOf } from './case';
@@ -84,6 +90,7 @@ export async function openConclave(
   };
   const deps: Partial<EngineDeps> = {
     commands: () => Promise.resolve(asManyOperators),
+    openHandovers: asInService,
     connectTransport: async (...args) => {
       const dialled = await connectTransport(...args);
       if (!dialled.ok) return dialled;
@@ -114,5 +121,20 @@ export async function openConclave(
     // A run calls a move aborted once it has taken it back, but it was sent.
     return last.kind === 'aborted' ? { kind: 'notVerified', reason: 'calledOff' } : last;
   }
-  return { page, finish };
+  let connected: Promise<ClientPage> | undefined;
+  /** Connects as a user of the account too, which restores and handovers need. */
+  const client = () => (connected ??= clientPage(page, 'APP', cluster.logins.app));
+  return { page, finish, client };
+}
+
+/** The service's handovers serve only a page for which a person has signed in to the service. */
+function asInService(context: ModuleContext): EngineModule {
+  const served = new ServedHandovers(context, noOtherClusters);
+  const service = { person: 'operator', openDownload: () => expect.unreachable() };
+  const signedIn =
+    (handler: OpHandler<never, unknown>): typeof handler =>
+    (args, call) =>
+      handler(args, { ...call, page: { ...call.page, service } });
+  const operations = Object.entries(served.operations).map(([name, handler]) => [name, signedIn(handler)] as const);
+  return Object.assign(served, { operations: Object.fromEntries(operations) });
 }

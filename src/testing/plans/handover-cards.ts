@@ -1,0 +1,41 @@
+/** The cards for conversions and failovers. */
+import { isAtLeast } from '../../../scripts/cluster/version.mjs';
+import type { Random } from '../asset-config/random';
+import { times, type Card } from './cards';
+import { randomScene, type Retention, type StreamScene } from './case';
+
+/** On a work queue, each consumer acknowledges every message, and has its subjects to itself. */
+function fitsQueue({ readers }: StreamScene): boolean {
+  return readers.every(({ ackPolicy, topic }) => ackPolicy === 'explicit' && (topic !== null || readers.length === 1));
+}
+
+function randomSettings(random: Random, retentions: readonly Retention[]) {
+  const storage = random.pick(['file', 'file', 'memory'] as const);
+  return { storage, retention: random.pick(retentions), num_replicas: random.pick([1, 2, 3, 3]) };
+}
+
+/** Before 2.15, only a stream with Limits retention can be converted within its account. */
+const convert: Card = (random, name, line) => {
+  const scene = randomScene(random, name, isAtLeast(line, 2, 15) ? {} : { retentions: ['limits'] });
+  const change = randomSettings(random, ['limits', 'interest', ...(fitsQueue(scene) ? ['workqueue' as const] : [])]);
+  const isQueue = ({ retention }: { readonly retention: Retention }) => retention === 'workqueue';
+  const isOnlyEdit = change.storage === scene.storage && isQueue(change) === isQueue(scene);
+  return { ...scene, wish: { kind: 'streamConvert', change, isRenamed: isOnlyEdit || random.chance(0.2) } };
+};
+
+const failOver: Card = (random, name) => ({
+  ...randomScene(random, name, { retentions: ['limits'] }),
+  wish: { kind: 'streamFailOver', change: randomSettings(random, ['limits', 'limits', 'workqueue']) },
+});
+
+/** The mirror lacks the first messages, which are deleted with the old origin. */
+const comeBack: Card = (random, name) => ({
+  ...randomScene(random, name, { retentions: ['limits'] }),
+  wish: { kind: 'originComeBack', change: randomSettings(random, ['limits']), mirroredFrom: random.integer(1, 10) },
+});
+
+/** A return needs a failover first, so a crash would come at the wrong one of the two. */
+export const handoverCards = {
+  none: [...times(11, convert), ...times(3, failOver), ...times(2, comeBack)],
+  crash: [...times(12, convert), ...times(4, failOver)],
+} as const;

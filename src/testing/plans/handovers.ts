@@ -1,0 +1,99 @@
+/** Takes a conversion, a failover or the return of an origin through its plan to the outcome, with the service's code. */
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import type { Outcome } from '../../domain/actions/commands/command';
+import { currentLeg, whereabouts } from '../../domain/handovers/course';
+import { consumerKey, consumerName, streamPlace } from '../../domain/base/ids';
+import type { Handover, HandoverChoices } from '../../domain/handovers/handover';
+import type { HandoverPlan } from '../../domain/handovers/plan';
+import { valueOf } from '../nats-home';
+import { keysOf, streamSettings, type HandoverWish, type PlanCase } from './case';
+import type { JudgedPlan, Planned } from './evidence';
+import type { OpenConclave, PlanWorld } from './world';
+
+/** In ms. Conclave has to see the account's user, a new mirror and its link first, and each step outlasts a restart. */
+const [planWithin, restWithin] = [60_000, 180_000];
+
+const successorOf = (name: string) => `${name}_NEW`;
+
+export async function planHandover(
+  world: PlanWorld,
+  conclave: OpenConclave,
+  one: PlanCase,
+  wish: HandoverWish,
+): Promise<Planned> {
+  await conclave.client();
+  const [{ stream }, { stream: successor }] = [keysOf(one.name), keysOf(successorOf(one.name))];
+  if (wish.kind === 'streamConvert') {
+    const { storage, retention, num_replicas: replicas } = wish.change;
+    const to = { cluster: null, stream: wish.isRenamed ? successor : stream };
+    return plan(conclave, { kind: 'convert', stream, to, storage, retention, replicas });
+  }
+  await createMirror(world, one, wish);
+  const failover = await plan(conclave, { kind: 'failOver', stream: successor, subjects: [] });
+  if (wish.kind === 'streamFailOver') return failover;
+  const { outcome } = await failover.run();
+  if (outcome.kind !== 'verified') throw new Error(`no failover of ${one.name}: ${JSON.stringify(outcome)}`);
+  const back = await plan(conclave, { kind: 'comeBack', stream: successor, until: 'mirror' });
+  return { ...back, plan: { ...failover.plan, ...back.plan } };
+}
+
+async function createMirror({ insist }: PlanWorld, one: PlanCase, wish: HandoverWish): Promise<void> {
+  const name = successorOf(one.name);
+  const mirror = { name: one.name, ...(wish.kind === 'originComeBack' && { opt_start_seq: wish.mirroredFrom }) };
+  await insist(`STREAM.CREATE.${name}`, { ...streamSettings(one), ...wish.change, name, subjects: [], mirror });
+}
+
+/** Waits for what a person with the dialog open would see pass: replicas behind, or a link that is not known yet. */
+async function plan(conclave: OpenConclave, choices: HandoverChoices): Promise<Planned> {
+  const ready = async () => {
+    const made = valueOf(valueOf(await conclave.page.call('planHandover', choices)));
+    const mayStrand = made.figures?.kind === 'failOver' && made.figures.stranded.most !== 0;
+    return mayStrand || made.obstacles.some(({ code }) => code === 'unsettled') ? null : made;
+  };
+  const made = await waitFor(ready, { what: `a plan for ${choices.stream}`, timeoutMs: planWithin, intervalMs: 1000 });
+  return { plan: judged(made), run: () => run(conclave, choices, made) };
+}
+
+function judged({ obstacles, removes, notes, legs }: HandoverPlan): JudgedPlan {
+  const leftOut = notes.find(({ code }) => code === 'consumersLeftOut')?.names ?? [];
+  const reason = obstacles.map(({ code }) => code).join();
+  return {
+    permit: reason === '' ? { kind: 'allowed' } : { kind: 'refused', reason },
+    ...(removes && { removes }),
+    losesPositions: leftOut.map((name) => consumerKey(legs[0]!.from.stream, consumerName(name))),
+    ...(notes.some(({ code }) => code === 'redelivery') && { redelivers: true }),
+  };
+}
+
+async function run({ page }: OpenConclave, choices: HandoverChoices, { basis, removes }: HandoverPlan) {
+  const started = valueOf(await page.call('startHandover', { choices, basis, removes: removes !== undefined }));
+  if (!started.ok) return { outcome: { kind: 'aborted', reason: 'planChanged' } as const };
+  const watched = page.watch('handovers');
+  const rest = async (isAfter: (one: Handover) => boolean = () => true) => {
+    const isResting = (one: Handover) => one.id === started.value && one.state !== 'running' && isAfter(one);
+    return (await watched.until((rows) => rows.some(isResting), `the end of ${choices.stream}`, restWithin)).find(
+      isResting,
+    )!;
+  };
+  let last = await rest();
+  // A person resumes a handover that has stopped, once.
+  if (last.state === 'stopped') {
+    const stopped = last;
+    await page.call('controlHandover', { id: last.id, stream: last.stream, control: 'resume' });
+    last = await rest((one) => one !== stopped);
+  }
+  watched.end();
+  return { outcome: outcomeOf(last), home: homeOf(last) };
+}
+
+function outcomeOf({ state, trouble, steps, step }: Handover): Outcome {
+  if (state === 'done') return { kind: 'verified', result: { kind: 'done' }, tookMs: 0 };
+  return { kind: 'failed', code: null, description: `stopped at ${steps[step]?.name}: ${JSON.stringify(trouble)}` };
+}
+
+/** The stream in which the handover says that the messages are. */
+function homeOf(handover: Handover): string {
+  const { from, to } = handover.legs[currentLeg(handover)]!;
+  const isInOld = ['inOld', 'closed', 'switching', 'promoting'].includes(whereabouts(handover));
+  return streamPlace((isInOld ? from : to).stream).name;
+}
