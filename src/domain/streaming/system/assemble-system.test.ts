@@ -100,6 +100,16 @@ it.each<[string, Partial<StreamingFacts>, string]>([
     },
     'noServers: b gone',
   ],
+  [
+    'a takeover that is reported before the crash',
+    { monitors: [a, monitor('b', 'active', { firstAt: at(9500), at: at(9500) })] },
+    'served: a unknown, b active',
+  ],
+  [
+    'two servers that were active in their only poll',
+    { monitors: ['a', 'b'].map((name) => monitor(name, 'active', { firstAt: at(9010) })) },
+    'served: a active, b active',
+  ],
   ['two active servers', { monitors: [a, monitor('b', 'active')] }, 'twoActive: a active, b active'],
   ['a connection that has just been lost', { ...cutOff(9900), monitors: [] }, 'unknown: '],
   ['no connection', { ...cutOff(5000), monitors: [] }, 'noServers: '],

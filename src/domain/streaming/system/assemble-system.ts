@@ -5,6 +5,7 @@ import { judgeMember, silentMember } from './members';
 import { serviceOf } from './service';
 import { channelsOf, partitionsOf, sharesOf } from './shares';
 import { isOfOtherCluster, sightingsOf } from './sightings';
+import { withoutPredecessors } from './succession';
 import type { MonitorStatus, StreamingMember, StreamingService, StreamingSystem } from './system';
 
 /** `previous` gives the service its age, and keeps a cluster id that was found when another one appears. */
@@ -15,7 +16,9 @@ export function assembleSystem(facts: StreamingFacts, previous: StreamingSystem 
   const isAnswering = clusterId !== null && facts.ping?.result === 'replied';
   const seenClusterIds = [...new Set(isAnswering ? [...reported, clusterId] : reported)].sort(compareNames);
   const isUnseen = seenClusterIds.length > 0 && (clusterId === null || !seenClusterIds.includes(clusterId));
-  const judged = isUnseen ? [] : sightingsOf(facts, clusterId).map((one) => judgeMember(one, facts));
+  const judged = isUnseen
+    ? []
+    : withoutPredecessors(sightingsOf(facts, clusterId).map((one) => judgeMember(one, facts)));
   const service: StreamingService =
     isUnseen && clusterId !== null && (facts.ping !== null || link.state !== 'live')
       ? { kind: 'unserved', reason: 'wrongClusterId', since: now }

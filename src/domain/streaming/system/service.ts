@@ -1,7 +1,7 @@
 import type { DurationMs, LocalMs } from '../../base/time';
 import type { StreamingFacts } from './facts';
 import type { JudgedMember } from './members';
-import { configuredPatterns } from './sightings';
+import { areRivals } from './succession';
 import type { StreamingService, UnservedReason } from './system';
 
 /** Another server's URL takes less than this, so a longer wait means that none is reachable. */
@@ -49,20 +49,4 @@ function absenceOf(
   if (link.state === 'live') return processes !== null && clusterIds === 0 ? 'noServers' : null;
   const isCutOff = link.state === 'reconnecting' && now - link.since >= reconnectTime;
   return isCutOff && monitors.every(({ failure }) => failure !== null) ? 'noServers' : null;
-}
-
-/** Whether two members of one group have been active at the same time, rather than one after the other. */
-function areRivals(a: JudgedMember, b: JudgedMember): boolean {
-  const [first, second] = [activeSpan(a), activeSpan(b)];
-  if (first === null || second === null || first.to <= second.from || second.to <= first.from) return false;
-  if (a.member.group !== null && b.member.group !== null) return a.member.group === b.member.group;
-  // The heartbeats of a server that is cut off do not arrive. Partitions differ in their channels.
-  if (a.member.store === null || b.member.store === null) return false;
-  return configuredPatterns(a.sightings).join(' ') === configuredPatterns(b.sightings).join(' ');
-}
-
-function activeSpan({ sightings: { monitor, heartbeat } }: JudgedMember): { from: number; to: number } | null {
-  const server = monitor?.server;
-  const span = server?.isFaultTolerant === true && server.role === 'active' ? server : heartbeat;
-  return span ? { from: span.firstAt, to: span.at } : null;
 }
