@@ -162,10 +162,20 @@ async function messagesIn(world: World, opensAt: number, account: string | null)
   return page?.messages ?? [];
 }
 
-const timesOfDrops = (messages: Awaited<ReturnType<typeof messagesIn>>) =>
+type Messages = Awaited<ReturnType<typeof messagesIn>>;
+
+const lossesIn = (messages: Messages, wanted: Loss['code']) =>
   messages
     .flatMap((one) => (one.type === 'patch' && one.topic === 'losses' ? one.rows.map(({ row }) => row as Loss) : []))
-    .flatMap(({ code, at: found }) => (code === 'streamsDropped' ? [found] : []));
+    .filter(({ code }) => code === wanted);
+
+const timesOfDrops = (messages: Messages) => lossesIn(messages, 'streamsDropped').map(({ at: found }) => found);
+
+/** Whether the streams of several accounts have vanished. That is one finding, which ends when it does for the last. */
+async function vanishInSeveral(world: World): Promise<boolean> {
+  const losses = lossesIn(await messagesIn(world, 0, null), 'streamsVanished');
+  return new Set(losses.map(({ held }) => held.account)).size > 1;
+}
 
 const opening = fc.nat(steps * pollsPerStep);
 
@@ -213,6 +223,9 @@ test.prop([serverHistory, tenantHistory, neighbourHistory, neighbourHistory, ope
     const otherwise = await messagesIn({ servers, own: ownHistory, others: different }, opensAt, tenant);
     // Whether a server has dropped streams is judged by those of all accounts: see docs/embed/tenants.md.
     fc.pre(isDeepStrictEqual(timesOfDrops(otherwise), timesOfDrops(messages)));
+    if (lossesIn(messages, 'streamsVanished').length > 0)
+      for (const theirs of [others, different])
+        fc.pre(!(await vanishInSeveral({ servers, own: ownHistory, others: theirs })));
     expect(otherwise).toEqual(messages);
   },
 );
