@@ -155,6 +155,7 @@ export const guards = {
   keyboard: within('src/ui', 'dialog keep-focus keys menu offer-focus place popover use-shared-focus data-table/'),
   'service/first-view': ['src/app/service/', 'src/service/*', ...within('src/ui', 'lazy-component data-table/')],
   'service/load': ['src/service/cluster-session', 'src/service/served-cluster'],
+  'service/starved': ['src/service/cluster-session', 'src/service/served-cluster'],
   'service/memory': ['src/service/memory', 'src/service/clusters/run-cluster', 'src/domain/cluster/assembly/streams.'],
   'service/failures': ['src/domain/failures/', 'src/engine/modules/failures/', 'src/service/state/failure'],
   alertmanager: ['src/service/webhook/'],

@@ -266,9 +266,14 @@ export const parts = {
     load: 'alone',
   },
   'service/load': {
-    what: 'The requests of the service for 1, 10 and 50 pages, and a shortage of CPU',
-    ...checks('service/load.check'),
+    what: 'The requests of the service for 1, 10 and 50 pages',
+    ...checks('service/load.check', '--grep-invert=short of CPU'),
     load: 'busy',
+  },
+  'service/starved': {
+    what: 'With an eighth of a core and 10,000 streams, the service reports no false problem and catches up',
+    ...checks('service/load.check', '--grep=short of CPU'),
+    load: 'alone',
   },
   'service/memory': {
     what: 'The memory of the service over 20 minutes',

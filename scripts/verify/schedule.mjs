@@ -2,8 +2,8 @@
 /**
  * Which parts of `verify` run at the same time. Most parts wait for elections, polls and time limits, so several fit on a
  * core. There are places for such parts, and other places for those that keep a core busy. Whenever a place is free, the
- * first part of its kind in the queue starts. A suite is a busy part with a worker for each core, so only one runs at a
- * time. A part that measures time has the machine to itself.
+ * first part of its kind in the queue starts. A suite has a worker for each core, so it takes all the places of busy
+ * parts. A part that measures time has the machine to itself.
  *
  * The places are only an upper limit, because a part that waits can still need half a core. A further part starts only
  * while the cores have time to spare. Without that, checks fail because their own processes are starved.
@@ -105,11 +105,10 @@ export function expectedSeconds(jobs, places) {
 function nextToStart(queue, running, places) {
   const count = (/** @type {Load} */ kind) => running.filter(({ load }) => load === kind).length;
   if (count('alone') > 0) return undefined;
-  const hasBusyPlace = count('busy') + count('suite') < places.busy;
   const mayStart = {
     waiting: count('waiting') < places.waiting,
-    busy: hasBusyPlace,
-    suite: hasBusyPlace && count('suite') === 0,
+    busy: count('suite') === 0 && count('busy') < places.busy,
+    suite: count('suite') + count('busy') === 0,
     alone: running.length === 0,
   };
   return queue.find(({ load }) => mayStart[load]);

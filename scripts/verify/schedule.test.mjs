@@ -49,11 +49,11 @@ test('a part that measures time does not start beside another', () => {
   expect(expectedSeconds([job('a', 'alone', 1), job('b', 'alone', 2)], places)).toBe(3);
 });
 
-test('two suites of browser tests take turns, and share the places of busy parts', () => {
+test('two suites of browser tests take turns, and only parts that wait run beside them', () => {
   const suites = [job('a', 'suite', 3), job('b', 'suite', 3)];
   const wide = { busy: 2, waiting: 3 };
-  expect(expectedSeconds([...suites, job('c', 'busy', 6)], wide)).toBe(6);
-  expect(expectedSeconds([...suites, job('c', 'busy', 6), job('d', 'busy', 2)], wide)).toBe(8);
+  expect(expectedSeconds([...suites, job('c', 'waiting', 6)], wide)).toBe(6);
+  expect(expectedSeconds([...suites, job('c', 'busy', 6), job('d', 'busy', 2)], wide)).toBe(12);
   expect(expectedSeconds(suites, wide)).toBe(6);
 });
 
