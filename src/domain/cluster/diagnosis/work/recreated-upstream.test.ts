@@ -43,6 +43,17 @@ it('a mirror has skipped messages of a new upstream that was past its position w
   expect(codes(watch)).toEqual(['upstreamRecreated']);
 });
 
+it('a mirror’s position includes what it had read of the old upstream after Conclave last saw that', () => {
+  const stored = (last: number, time: number) => ({
+    ...mirror(last),
+    state: { ...holding(1, last), lastTime: serverTime(time) },
+  });
+  const watch = after(mirror(100)).keep(work({ S: stored(120, 19_000), UP: upstream(1, 3, 20_000) }), 40_000);
+  expect(watch.find('upstreamRecreated')).toMatchObject({ values: { position: 120 } });
+  watch.keep(work({ S: stored(150, 20_150), UP: upstream(51, 150, 20_000) }), 40_000);
+  expect(watch.find('upstreamRecreated')).toMatchObject({ values: { position: 120 } });
+});
+
 it('an upstream that only reports another creation time after its restart is the same stream', () => {
   const restarted = work({ S: source(200, 200), UP: upstream(101, 200, 20_000) }, twoStreams.restart('n2', 20_000));
   const watch = after(source(100, 100)).keep(restarted, 60_000);

@@ -35,20 +35,33 @@ export function upstreamRecreated(): FindingRule {
       const upstream = upstreamIn(one, link);
       const id = idOf(link);
       const before = earlier?.get(id);
-      const known = before?.created === row.created ? before : undefined;
+      const known = before?.created === row.created ? completed(before, row, upstream) : undefined;
       if (known) positions.set(id, known);
       // The new upstream may have passed the position while it was out of view.
       const readBefore = one.sources.balances.copies.ledgers.get(row.key)?.readBefore(link) ?? 0;
       if (upstream?.state == null || isDown(upstream)) {
         if (known) verdict ??= 'unknown';
-      } else if (readBefore > 0 && row.state?.lastSeq !== 0)
-        verdict = recreated(link, readBefore, upstream.state.lastSeq);
-      else if (!known || !hasSkipped(one, known, upstream)) positions.set(id, positionOf(one, link, upstream));
+      } else if (readBefore > 0 && row.state?.lastSeq !== 0) {
+        const mirrored = row.mirror && known ? approximate(known.sequence) : 0;
+        verdict = recreated(link, Math.max(readBefore, mirrored), upstream.state.lastSeq);
+      } else if (!known || !hasSkipped(one, known, upstream)) positions.set(id, positionOf(one, link, upstream));
       else if ((upstream.asOf ?? -Infinity) - known.at < clearlyLater) verdict ??= 'unknown';
       else verdict = recreated(link, known.sequence, upstream.state.lastSeq);
     }
     return verdict;
   });
+}
+
+/** Between two polls, a mirror may have read more of the old upstream. Such messages are older than the new upstream. */
+function completed(
+  known: Position,
+  { mirror, state }: StreamModel,
+  upstream: StreamModel | null | undefined,
+): Position {
+  const isOfOldUpstream = mirror !== null && state !== null && (state.lastTime ?? Infinity) < (upstream?.created ?? 0);
+  return isOfOldUpstream && state.messages !== 0 && state.lastSeq > known.sequence
+    ? { ...known, sequence: state.lastSeq }
+    : known;
 }
 
 function recreated(link: UpstreamLink, position: Count, last: Count): Verdict {
