@@ -18,7 +18,7 @@ const faults = [
   },
   {
     cause: 'Send the message',
-    mend: 'Terminate the message',
+    mend: 'Fix the payment service',
     title: 'Send a message that always fails',
     code: 'ackFloorStuck',
     of: 'charging',
@@ -36,6 +36,8 @@ const faults = [
 
 /** The panel says "about". */
 const withSlack = (seconds: number) => (seconds * 1.5 + 10) * 1000;
+
+test.use({ actionTimeout: 30_000 });
 
 test('each fault of the panel raises its incident and no other, and mending it ends that', async ({ demo, page }) => {
   test.setTimeout(30 * 60_000);
