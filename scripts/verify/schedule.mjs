@@ -57,7 +57,7 @@ export async function runSideBySide(jobs, places, run, hasRoom = hasSpareCores) 
   while (queue.length + running.size > 0) {
     const next = nextToStart(queue, [...running.keys()], places);
     if (next === undefined) await Promise.race(running.values());
-    else if (running.size === 0 || (await hasRoom())) {
+    else if (running.size === 0 || (await Promise.race([hasRoom(), Promise.all(running.values())]))) {
       queue.splice(queue.indexOf(next), 1);
       const ending = run(next).finally(() => running.delete(next));
       running.set(next, ending);

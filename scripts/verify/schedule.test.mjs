@@ -44,6 +44,11 @@ test('a free place stays empty while the cores are busy, unless nothing runs', a
   expect(await startsOf(queue, roomFrom(Infinity))).toEqual({ a: 0, b: 10 });
 });
 
+test('the next part starts as soon as all others have ended, without watching the cores any longer', async () => {
+  const slowly = () => new Promise((resolve) => setTimeout(() => resolve(false), 15_000));
+  expect(await startsOf([job('a', 'waiting', 1), job('b', 'waiting', 1)], slowly)).toEqual({ a: 0, b: 1 });
+});
+
 test('a part that measures time does not start beside another', () => {
   expect(expectedSeconds([job('soak', 'waiting', 10), job('timing', 'alone', 1)], places)).toBe(11);
   expect(expectedSeconds([job('a', 'alone', 1), job('b', 'alone', 2)], places)).toBe(3);
