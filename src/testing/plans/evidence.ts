@@ -97,6 +97,8 @@ export interface FoundLoss {
   readonly consumer: string | null;
   /** Of the replica, if the loss is that of one. */
   readonly server?: string;
+  /** When the latest of the messages that are gone was sent. */
+  readonly lastSentAt?: number;
   readonly text: string;
 }
 

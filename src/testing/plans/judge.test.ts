@@ -339,6 +339,13 @@ describe('handovers', () => {
     expect(broken(convert, { config: { storage: 'memory' } })).toEqual(['configuration']);
   });
 
+  it('excuses what a stream in memory lost in a crash, but not what it stored afterwards', () => {
+    const story = { scene: { storage: 'memory', readers: [] }, config: change, traffic: 2 } as const;
+    const kill = { servers: ['n4'], at: 1100, backAt: 1200 };
+    expect(broken(convert, { ...story, kill, left: [11, 12] })).toEqual([]);
+    expect(broken(convert, { ...story, kill, left: range(1, 10) })).toEqual(['verifiedAfterLoss']);
+  });
+
   it('lets a consumer start again at its ack floor only if the plan says so', () => {
     expect(broken(convert, at(1), fates)).toEqual(['verifiedAfterLoss']);
     expect(broken(convert, { ...at(1), ...named }, fates)).toEqual([]);

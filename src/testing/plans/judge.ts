@@ -102,7 +102,6 @@ function couldBeSeen({ kill, times, after, version }: Evidence, loss: FoundLoss)
 
 function changesPeers(wish: Wish): boolean {
   if (wish.kind === 'streamUpdate') return wish.setting === 'replicas' || wish.setting === 'placement';
-  if (wish.kind === 'streamConvert') return true;
   return wish.kind === 'streamMove' || wish.kind === 'streamScale' || wish.kind === 'streamPeerRemove';
 }
 

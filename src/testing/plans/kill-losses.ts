@@ -2,9 +2,11 @@
 import { isHandover, type PlanCase, type Wish } from './case';
 import { wasSent, type Evidence, type FoundLoss, type Reading } from './evidence';
 
-export function reasonOfKill(evidence: Evidence, { kind, consumer, server }: FoundLoss): string | null {
+export function reasonOfKill(evidence: Evidence, { kind, consumer, server, lastSentAt = 0 }: FoundLoss): string | null {
   const { kill, case: scene, before, after } = evidence;
   if (kill === null) return null;
+  // A handover deletes a stream, so what that stream stored after the restart is its responsibility.
+  if (isHandover(scene.wish) && lastSentAt > (kill.backAt ?? Infinity)) return null;
   if (wasOnlyInKilledMemory(evidence, null) || wasOnlyInKilledMemory(evidence, consumer)) return 'only in memory';
   const isOnKilled = kill.servers.some((one) => one === server);
   // While it catches up, such a replica discards what the consumers that it knows do not want.
@@ -23,11 +25,10 @@ export function reasonOfKill(evidence: Evidence, { kind, consumer, server }: Fou
   const isCutToLimit = own !== undefined && limit > 0 && own.firstSeq > own.lastSeq - limit;
   if (kind === 'replica' && isOnKilled && isCutToLimit && scene.storage === 'memory' && scene.retention !== 'limits')
     return 'a restarted replica in memory replayed more messages than its limit';
-  if (consumer === null) return null;
   const killedCopies = holdersOf(before, consumer).filter((one) => kill.servers.includes(one));
-  if (isInMemory(scene, consumer) && isOnKilled && killedCopies.length > 1)
+  if (isInMemory(scene, consumer) && (isOnKilled || kind === 'messages') && killedCopies.length > 1)
     return 'in memory on a majority of its servers';
-  if (!wasOnlyOnKilled(evidence, consumer)) return null;
+  if (consumer === null || !wasOnlyOnKilled(evidence, consumer)) return null;
   if (kill.backAt === null) return 'only on a server that is gone';
   // A consumer with one replica confirms an acknowledgement first, and writes its state a moment later.
   return kind === 'recentAcks' ? 'acknowledgements not yet on disk' : null;

@@ -29,7 +29,9 @@ export function lossesIn(evidence: Evidence): readonly FoundLoss[] {
       messages < needed.length || needed.some(({ seq }) => seq! < firstSeq || seq! > lastSeq),
   );
   return [
-    ...(lost.length > 0 ? [ofMessages(`acknowledged messages are gone: ${listed(lost)}`)] : []),
+    ...lost
+      .slice(-1)
+      .map(({ sentAt }) => ({ ...ofMessages(`acknowledged messages are gone: ${listed(lost)}`), lastSentAt: sentAt })),
     ...short.map(({ server, messages }): FoundLoss => {
       const text = `the replica on ${server} holds ${messages} and lacks some of ${needed.length}`;
       return { kind: 'replica', consumer: null, server, text };

@@ -97,7 +97,8 @@ export function stateOf(
 ): 'unwanted' | 'needed' | 'done' {
   const { case: scene, ledger, plan } = evidence;
   // An interest stream on disk outlives such a consumer, and then drops what only that one needed.
-  const dropsUnwanted = scene.storage === 'file' && scene.retention !== 'workqueue';
+  const { retention = scene.retention } = isChanged ? streamChangeOf(scene.wish) : {};
+  const dropsUnwanted = scene.storage === 'file' && retention !== 'workqueue';
   if (moment === 'end' && dropsUnwanted && wasOnlyInKilledMemory(evidence, reader.name)) return 'unwanted';
   const wish = isChanged && reader === scene.readers[0] ? scene.wish : null;
   const change = wish?.kind === 'consumerUpdate' ? wish.change : {};
