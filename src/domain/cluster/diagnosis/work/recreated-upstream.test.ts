@@ -54,6 +54,15 @@ it('a mirror’s position includes what it had read of the old upstream after Co
   expect(watch.find('upstreamRecreated')).toMatchObject({ values: { position: 120 } });
 });
 
+it('that also holds if the rules first see the mirror after its upstream was created again', () => {
+  const S = { ...mirror(120), state: { ...holding(1, 120), lastTime: serverTime(19_000) } };
+  const watch = new Watch()
+    .keep(work({ UP: upstream(1, 100) }), 18_000)
+    .keep(work({ S: mirror(100), UP: upstream(1, 100) }), 2000)
+    .keep(work({ S, UP: upstream(1, 3, 20_000) }), 40_000);
+  expect(watch.find('upstreamRecreated')).toMatchObject({ values: { position: 120 } });
+});
+
 it('an upstream that only reports another creation time after its restart is the same stream', () => {
   const restarted = work({ S: source(200, 200), UP: upstream(101, 200, 20_000) }, twoStreams.restart('n2', 20_000));
   const watch = after(source(100, 100)).keep(restarted, 60_000);

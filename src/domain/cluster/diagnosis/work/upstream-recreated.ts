@@ -42,7 +42,9 @@ export function upstreamRecreated(): FindingRule {
       if (upstream?.state == null || isDown(upstream)) {
         if (known) verdict ??= 'unknown';
       } else if (readBefore > 0 && row.state?.lastSeq !== 0) {
-        const mirrored = row.mirror && known ? approximate(known.sequence) : 0;
+        if (row.mirror && !known)
+          positions.set(id, completed({ ...positionOf(one, link, upstream), sequence: readBefore }, row, upstream));
+        const mirrored = row.mirror ? approximate(positions.get(id)?.sequence ?? 0) : 0;
         verdict = recreated(link, Math.max(readBefore, mirrored), upstream.state.lastSeq);
       } else if (!known || !hasSkipped(one, known, upstream)) positions.set(id, positionOf(one, link, upstream));
       else if ((upstream.asOf ?? -Infinity) - known.at < clearlyLater) verdict ??= 'unknown';
