@@ -103,14 +103,14 @@ export class Application {
     this.#note(reader, message, { fate: 'acked', isConfirmed, isTraffic: true });
   }
 
-  #note({ name }: SceneConsumer, message: Msg, delivery: NotedDelivery): void {
+  #note({ name }: SceneConsumer, message: Msg, delivery: Omit<NotedDelivery, 'isLate'>): void {
     const own = this.ledger.deliveries.get(name)!;
     // A delivery of only the headers has no body, but the subject for its acknowledgement has the sequence.
     const bySequence = () =>
       this.ledger.published.findLastIndex(({ seq }) => String(seq) === message.reply!.split('.').at(-4));
     const id = message.data.length > 0 ? idOf(message.string()) : bySequence();
     // After a reset, a message can be acknowledged a second time.
-    if (own.get(id)?.fate !== 'acked') own.set(id, delivery);
+    if (own.get(id)?.fate !== 'acked') own.set(id, { ...delivery, isLate: id < Math.max(...own.keys()) });
   }
 
   async #fetch({ name }: SceneConsumer, expires: number, more: object = {}): Promise<Msg | null> {

@@ -17,6 +17,8 @@ export interface NotedDelivery {
   readonly isConfirmed: boolean;
   /** It happened after the plan was made. */
   readonly isTraffic: boolean;
+  /** A later message had been delivered before, so this one may have held the ack floor during the action. */
+  readonly isLate: boolean;
 }
 
 /** What the application did. */

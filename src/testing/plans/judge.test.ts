@@ -23,6 +23,8 @@ interface Story extends Partial<Pick<Evidence, 'outcome' | 'kill'>> {
   readonly replicas?: readonly Partial<Replica>[];
   readonly position?: Partial<ReportedPosition> | null;
   readonly config?: Settings;
+  /** The sequence that was acknowledged after later ones. */
+  readonly ackedLate?: number;
 }
 
 /** An R1 stream on n4 with ten messages. Its consumer has exhausted the first, acknowledged none, and holds the second. */
@@ -42,7 +44,7 @@ function evidenceOf(wish: Wish, story: Story, fates: readonly Fate[] = ['exhaust
   const last = replicaOf(left, story.position === null ? [] : [{ ...position, ...story.position }]);
   const deliveries = fates.map((fate, id): [number, NotedDelivery] => [
     id,
-    { fate, isConfirmed: true, isTraffic: false },
+    { fate, isConfirmed: true, isTraffic: false, isLate: id + 1 === story.ackedLate },
   ]);
   const changed = outcome?.kind === 'verified' && wish.kind === 'streamUpdate' && wish.change;
   return {
@@ -354,6 +356,13 @@ describe('handovers', () => {
   it('finds a consumer that starts before or after its ack floor', () => {
     expect(broken(convert, { ...at(0), ...named }, fates)).toEqual(['verifiedAfterLoss']);
     expect(broken(convert, { ...at(3), ...named }, fates)).toEqual(['verifiedAfterLoss']);
+  });
+
+  it('does not take a message that was acknowledged after the handover for a higher ack floor', () => {
+    const all: readonly Fate[] = ['acked', 'acked', 'acked'];
+    expect(broken(convert, { ...at(2), ...named }, all)).toEqual(['verifiedAfterLoss']);
+    expect(broken(convert, { ...at(2), ...named, ackedLate: 2 }, all)).toEqual([]);
+    expect(broken(convert, { ...at(0), ...named, ackedLate: 2 }, all)).toEqual(['verifiedAfterLoss']);
   });
 
   it('holds what a new retention or a deleted origin removes to the count of the plan', () => {

@@ -67,7 +67,8 @@ function lostPositions(
     return seq !== null && delivery?.fate === 'acked' && delivery.isConfirmed;
   };
   // A consumer that starts again at its ack floor has to keep only what lies below it, and what it could get again.
-  const floor = ledger.published.find((one) => isOwn(one) && !isAcked(one))?.id ?? Infinity;
+  const holdsFloor = (one: SentMessage) => isOwn(one) && (!isAcked(one) || deliveries?.get(one.id)?.isLate);
+  const floor = ledger.published.find(holdsFloor)?.id ?? Infinity;
   const isKept = ({ id }: SentMessage) => !(isSent && plan.redelivers) || (id < floor && after.ids.includes(id));
   const acked = ledger.published.filter((one) => isAcked(one) && isKept(one));
   const ackedEarly = acked.filter(({ id }) => deliveries?.get(id)?.isTraffic === false);
