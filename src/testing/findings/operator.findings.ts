@@ -8,7 +8,8 @@ const day = 86_400;
 
 it.each([
   ['operatorJwtExpiring', 'P3', 10 * day],
-  ['operatorJwtExpired', 'P2', 20],
+  // The server enforces the expiry, as all do from 2.15.4 on.
+  ['operatorJwtExpired', 'P1', 20],
 ] as const)('%s', { timeout: 300_000 }, async (code, severity, seconds) => {
   const { system, config } = anOperator();
   const world = await startWith(await config({}));
