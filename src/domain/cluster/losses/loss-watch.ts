@@ -30,8 +30,8 @@ export interface LossWitness {
   readonly isAccountOff: (held: HeldStream) => boolean;
   /** Whether Conclave would have learned of its deletion at any time since it was last seen, and has not. */
   readonly wasNotDeleted: (held: HeldStream) => boolean;
-  /** At least this many of its messages wait for a long-lived consumer. */
-  readonly unreadIn: (stream: StreamKey) => number;
+  /** At least this many of its messages wait for a long-lived consumer. `null`: its consumers are not known just now. */
+  readonly unreadIn: (stream: StreamKey) => number | null;
 }
 
 /** The record of a request may come later than its effect, and a recovering store looks short (ms). */
@@ -65,7 +65,7 @@ export class LossWatch {
         if (watched?.doubt?.damage === 'gone') watched.doubt = null;
         continue;
       }
-      const unread = remembered.isVolatile ? witness.unreadIn(stream.key) : undefined;
+      const unread = remembered.isVolatile ? (witness.unreadIn(stream.key) ?? watched?.unread) : undefined;
       const held = unread ? { ...remembered, isVolatile: undefined } : remembered;
       if (watched === undefined) {
         if (isHeld(held)) this.#streams.set(stream.key, { ...watch(held), unread });

@@ -4,10 +4,10 @@ import { accountId, domainName, streamKey, streamName } from '../../../domain/ba
 import { serverMs } from '../../../domain/base/time';
 import { emptyInventory } from '../../../domain/cluster/inventory/inventory';
 import type { ReportedStreamConfig } from '../../../domain/replies/jsz';
-import { aCluster, at, clockSkew, streamState, type TestCluster } from '../../../testing/builders';
+import { aCluster, at, clockSkew, live, streamState, type TestCluster } from '../../../testing/builders';
 import { fakeClock } from '../../../testing/fakes/fake-clock';
 import { Replay } from '../../../testing/replay';
-import { reporting, threeServers, withOrders } from '../../../testing/replica-states';
+import { disconnected, reporting, threeServers, withOrders } from '../../../testing/replica-states';
 import { worker } from '../../../testing/work-states';
 import { memoryDocumentStore, type ClusterDocuments } from '../../storage/document-store';
 import { LossBook, type LossBookDeps } from './loss-book';
@@ -246,6 +246,22 @@ describe('a restart empties a stream in the memory of one server', () => {
     const run = await watching(read(single, pending, durable));
     expect(await run.keep(read(restart(single, 'n3'), 0, durable, empty))).toEqual(losses);
     if (durable) expect(run.replay.balances.stream(key)?.removedUnread.least).toBe(pending);
+  });
+
+  const emptied = read(restart(single, 'n3'), 0, true, empty);
+
+  it('the unread messages are not forgotten while the server is down for minutes', async () => {
+    const run = await watching(read(single, 70, true));
+    await run.keep(read(single.kill('n3'), 70, true), 300_000);
+    expect(await run.keep(emptied)).toEqual(['streamRewound 70']);
+  });
+
+  it('nor if the connection is back before the consumers are known again', async () => {
+    const run = await watching(read(single, 70, true));
+    await run.keep(disconnected, 2000);
+    run.ms -= 1990;
+    await run.keep((ms) => ({ observations: [live(ms), ...restart(single, 'n3').liveness(ms)] }), 2000);
+    expect(await run.keep(emptied)).toEqual(['streamRewound 70']);
   });
 });
 

@@ -1,5 +1,5 @@
 import { groupOf, maxEntries, type ActivityRow } from '../../../domain/actions/audit/activity';
-import type { AccountId } from '../../../domain/base/ids';
+import type { AccountId, StreamKey } from '../../../domain/base/ids';
 import type { LocalMs } from '../../../domain/base/time';
 import type { BalanceBook } from '../../../domain/cluster/balance/book';
 import type { ClusterFacts } from '../../../domain/cluster/facts/facts';
@@ -28,12 +28,18 @@ export function lossWitness(model: ClusterModel, evidence: LossEvidence): LossWi
       // The advisories of another domain are lost while its leaf node connection is down.
       deploymentServers(model.servers.values()).some(({ domain }) => domain === held.domain) &&
       !mayListDeletion(activity, held),
-    unreadIn: (stream) =>
-      (balances.streamLedgers.get(stream)?.consumers ?? []).reduce(
-        (largest, { latest, standing }) => (isLongLived(latest.config) ? Math.max(largest, standing) : largest),
-        0,
-      ),
+    unreadIn: (stream) => unreadIn(model, balances, stream),
   };
+}
+
+function unreadIn(model: ClusterModel, balances: LossEvidence['balances'], stream: StreamKey): number | null {
+  const consumers = balances.streamLedgers.get(stream)?.consumers ?? [];
+  // The balances follow the model by some seconds, so after a lost connection they lack consumers that it has again.
+  if (consumers.length === 0 && model.consumersByStream.has(stream)) return null;
+  return consumers.reduce(
+    (largest, { latest, standing }) => (isLongLived(latest.config) ? Math.max(largest, standing) : largest),
+    0,
+  );
 }
 
 /** A server lists every account that has JetStream, even one without streams. */
