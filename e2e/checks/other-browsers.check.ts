@@ -2,7 +2,8 @@ import { mainPages } from '../support/main-pages';
 import { afterServices, startService } from '../support/service';
 import { expect, test } from '../support/test';
 import { startWorld } from '../support/world';
-import { openFirefox, openWebKit } from './other-browsers/drivers';
+import { openFirefox } from './other-browsers/firefox';
+import { openWebKit } from './other-browsers/webkit';
 
 const button = (text: string) => `//button[contains(., "${text}") and not(@aria-disabled="true")]`;
 

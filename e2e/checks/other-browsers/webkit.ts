@@ -1,28 +1,9 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { firefox } from '@playwright/test';
 import { choosePort, releasePort } from '../../../scripts/cluster/ports.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { afterServices } from '../../support/service';
-
-/** What both browsers can do as a distribution ships them. Playwright drives only its own build of WebKit. */
-export interface Tab {
-  goto(url: string): Promise<unknown>;
-  evaluate(expression: string): Promise<unknown>;
-  click(xpath: string): Promise<unknown>;
-}
-
-export async function openFirefox(): Promise<Tab> {
-  const executablePath = process.env['FIREFOX_PATH']!;
-  const browser = await firefox.launch({ channel: 'moz-firefox', executablePath, args: [] });
-  afterServices(() => browser.close());
-  const page = await browser.newPage();
-  return {
-    goto: (url) => page.goto(url),
-    evaluate: (expression) => page.evaluate(expression),
-    click: (xpath) => page.locator(`xpath=${xpath}`).first().click(),
-  };
-}
+import type { Tab } from './tab';
 
 export async function openWebKit(): Promise<Tab> {
   const xvfb = ['-displayfd', '1', '-nolisten', 'tcp', '-screen', '0', '1440x900x24'];
