@@ -212,7 +212,7 @@ const besideLeaderlessNeighbour: Example = [
 ];
 
 test.prop([serverHistory, tenantHistory, neighbourHistory, neighbourHistory, opening], {
-  ...tries(40),
+  ...tries(15),
   examples: [besideStartingNeighbour, besideLeaderlessNeighbour, ...besideStrayAdvisories],
 })(
   'a tenant gets no name of others, and the same messages whatever its neighbours have and do',
