@@ -26,6 +26,11 @@ describe('the codec', () => {
     expect(Object.getPrototypeOf(metadata)).toBe(Object.prototype);
   });
 
+  it.each([...Object.getOwnPropertyNames(Object.prototype), 'prototype'])('carries metadata with the key %s', (key) => {
+    const sent = { metadata: Object.fromEntries([[key, 'x']]) };
+    expect(JSON.stringify(carried(sent))).toBe(JSON.stringify(sent));
+  });
+
   it('carries any JSON', () => {
     for (const text of fc.sample(fc.json({ stringUnit: 'binary' }), { numRuns: 300, seed: 1 }))
       expect(JSON.stringify(carried(JSON.parse(text)))).toBe(JSON.stringify(JSON.parse(text)));

@@ -100,8 +100,7 @@ export class Codec {
   #prepareFields(fields: Readonly<Record<string, unknown>>): unknown {
     let copy: Record<string, unknown> | undefined;
     for (const key in fields) {
-      // Metadata and headers can have any key, but the library rejects `__proto__`.
-      if (key === '__proto__' || key.startsWith(byteOrderMark)) {
+      if (isRejectedKey(key) || key.startsWith(byteOrderMark)) {
         const entries = Object.entries(fields).filter(([, field]) => field !== undefined);
         return new ExtData(extension.entries, this.encode(entries));
       }
@@ -110,6 +109,11 @@ export class Codec {
     }
     return copy ?? fields;
   }
+}
+
+/** Metadata and headers can have any key, but the library does not decode these. */
+function isRejectedKey(key: string): boolean {
+  return key === '__proto__' || key === 'constructor' || key === 'prototype';
 }
 
 function isPlain(value: object): value is Readonly<Record<string, unknown>> {
