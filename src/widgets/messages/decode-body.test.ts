@@ -18,6 +18,12 @@ describe('a structured payload', () => {
     expect(values(await decodeBodyLines('cbor', encodeCbor(value)))).toEqual(expected);
   });
 
+  it.each(['__proto__', 'constructor', 'prototype', '.hidden'])('is decoded with the key %s', async (key) => {
+    const value = { inner: Object.fromEntries([[key, 1]]) };
+    expect(values(await decodeBodyLines('msgpack', encodePack(value)))).toEqual([`${key}=1`]);
+    expect(values(await decodeBodyLines('cbor', encodeCbor(new Map([[key, 1]]))))).toEqual([`${key}=1`]);
+  });
+
   it('in CBOR is shown with any tag', async () => {
     // Tag 1 is a timestamp; tag 55799 is the self-described CBOR marker.
     expect(values(await decodeBodyLines('cbor', new Uint8Array([0xc1, 0x1a, 0, 0, 0, 7])))).toEqual(['=7']);

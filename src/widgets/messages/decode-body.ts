@@ -34,8 +34,24 @@ async function messagePack(): Promise<BodyDecoder> {
     maxExtLength: maxBinaryDecodeBytes,
   };
   const sizes = { maxArrayLength: maxBinaryDecodeBytes, maxMapLength: maxBinaryDecodeBytes };
+  const utf8 = new TextDecoder();
+  const keyDecoder = {
+    canBeCached: () => true,
+    decode: (bytes: Uint8Array, at: number, length: number) => keyMark + utf8.decode(bytes.subarray(at, at + length)),
+  };
   // Keep 64-bit integers exact.
-  return (body) => decode(body, { useBigInt64: true, ...limits, ...sizes });
+  return (body) => withoutKeyMarks(decode(body, { useBigInt64: true, keyDecoder, ...limits, ...sizes }));
+}
+
+/** The MessagePack library rejects keys such as `constructor`, so it gets each key with this in front. */
+const keyMark = '.';
+
+function withoutKeyMarks(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(withoutKeyMarks);
+  if (typeof value !== 'object' || value?.constructor !== Object) return value;
+  // A key that is a number has no mark.
+  const unmarked = (key: string) => (key.startsWith(keyMark) ? key.slice(keyMark.length) : key);
+  return new Map(Object.entries(value).map(([key, item]) => [unmarked(key), withoutKeyMarks(item)]));
 }
 
 async function cbor(): Promise<BodyDecoder> {
