@@ -1,5 +1,5 @@
 import { cpSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { basename, dirname } from 'node:path';
 import { onPath } from '../../../scripts/setup/programs.mjs';
 import { systemCas } from '../../../src/service/nats/system-cas';
 import { outputOf } from '../../support/programs';
@@ -42,6 +42,8 @@ async function fillBase(root: string) {
     copy(program, `/usr/bin/${name}`);
     for (const library of (await outputOf('ldd', program)).match(/\/\S+/g) ?? []) {
       copy(library);
+      // This machine may find a library by a setting of its loader, which the image lacks.
+      copy(library, `/usr/lib/${basename(library)}`);
       // For the bundler's native modules.
       if (library.endsWith('libc.so.6'))
         for (const part of ['librt.so.1', 'libutil.so.1']) copy(`${dirname(library)}/${part}`);
