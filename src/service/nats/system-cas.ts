@@ -42,8 +42,10 @@ export function pemCertificates(bytes: Uint8Array): readonly string[] {
 
 function nodeCas(): readonly string[] {
   if (!node.getCACertificates) return node.rootCertificates;
+  // On Linux, Node reads the same files as above, and prints a line into the log if their folder is missing.
+  const ofSystem = process.platform === 'linux' ? [] : node.getCACertificates('system');
   // These stores also hold intermediates that are merely known, which must not end a chain.
-  return [...node.getCACertificates('default'), ...node.getCACertificates('system')].filter(isRoot);
+  return [...node.getCACertificates('default'), ...ofSystem].filter(isRoot);
 }
 
 function isRoot(pem: string): boolean {
