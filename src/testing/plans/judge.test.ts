@@ -174,6 +174,14 @@ describe('consumers', () => {
     expect(broken(move, { position: { ackPending: 0 } })).toEqual(['verifiedAfterLoss']);
   });
 
+  it("does not blame a cancellation that was never sent for what the round's own move of an interest stream lost", () => {
+    const cancel: Wish = { kind: 'streamCancelMove' };
+    const unsent = { left: range(1, 9), outcome: { kind: 'aborted', reason: 'planChanged' } } as const;
+    expect(broken(cancel, { ...unsent, scene: interest })).toEqual([]);
+    expect(broken(cancel, unsent)).toEqual(['unnamedLoss']);
+    expect(broken(cancel, { left: range(1, 9), scene: interest })).toEqual(['verifiedAfterLoss']);
+  });
+
   it('accepts that a removal acknowledges earlier messages only if the plan names the consumer', () => {
     const wish: Wish = { kind: 'messageDelete', sequence: 2, erase: false };
     const fates = ['outstanding', 'outstanding'] as const;

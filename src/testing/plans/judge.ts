@@ -65,6 +65,9 @@ function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
     if (loss.consumer !== null && losesPositions.includes(keysOf(scene.name, loss.consumer).consumer))
       return 'the plan named the consumer';
   }
+  // The round has started this move itself, without the care that Conclave takes for an interest stream.
+  if (!wasSent(evidence) && scene.wish.kind === 'streamCancelMove' && scene.retention === 'interest')
+    return 'the move of an interest stream that was not cancelled';
   if (isStillCopying(evidence, loss)) return unfinishedCopy;
   const isVerified = outcome?.kind === 'verified';
   const isOfNewReplica = loss.kind === 'replica' && loss.server !== undefined && !scene.members.includes(loss.server);
