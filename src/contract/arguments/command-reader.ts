@@ -90,6 +90,7 @@ export const planBasis = shape<PlanBasis>({
   leader: v.nullable(server),
   members: v.array(server),
   asked: v.exactOptional(v.string()),
+  atRisk: v.exactOptional(v.string()),
 });
 
 /** The engine sends no change that removes messages unless its confirmed plan has this. */

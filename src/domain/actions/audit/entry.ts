@@ -48,7 +48,8 @@ export type AuditRefusal = 'auditNotSaved' | 'auditNotTaken';
 
 export function auditEntry(id: string, at: LocalMs, actor: Actor, { command, request, basis }: Plan): AuditEntry {
   const sent = request && { ...request, subject: request.subject.join('.') };
-  return { id, at, actor, command, request: sent, before: basis, end: null };
+  const { atRisk: _fingerprint, ...before } = basis;
+  return { id, at, actor, command, request: sent, before, end: null };
 }
 
 /** Per cluster. */

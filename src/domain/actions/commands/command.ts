@@ -212,6 +212,8 @@ export interface PlanBasis {
   readonly members: readonly ServerName[];
   /** The pre-flight result as text; for an update, the previous configuration. */
   readonly asked?: string;
+  /** A fingerprint of the durable consumers whose position the change can lose. */
+  readonly atRisk?: string;
 }
 
 /** What will happen, with the model state it was computed from. */

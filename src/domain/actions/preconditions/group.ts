@@ -25,7 +25,8 @@ export function basisOf(group: ReplicatedAsset): PlanBasis {
 }
 
 export function sameBasis(a: PlanBasis, b: PlanBasis): boolean {
-  return a.leader === b.leader && a.members.join('\n') === b.members.join('\n') && a.asked === b.asked;
+  const isSameGroup = a.leader === b.leader && a.members.join('\n') === b.members.join('\n');
+  return isSameGroup && a.asked === b.asked && a.atRisk === b.atRisk;
 }
 
 /** Why a group cannot be changed at all, or `null`. */

@@ -1,29 +1,33 @@
 import { expect, it } from 'vitest';
-import { aCluster, aConsumer, at } from '../../../testing/builders';
+import { aCluster, at } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
+import { worker } from '../../../testing/work-states';
 import { accountId, consumerPlace, domainName, serverName, streamKey, streamName } from '../../base/ids';
 import { defaultMaxAge } from '../commands/action';
 import type { Command } from '../commands/command';
-import { planCommand } from './actions';
+import { isPlanStillValid, planCommand } from './actions';
 
 const domain = domainName('');
 const stream = streamKey(domain, accountId('APP'), streamName('S'));
 const servers = ['n1', 'n2', 'n3'];
 
-/** `S` is led by n1, and each of its servers has an R1 consumer of the server's name. */
-function lostBy(command: Command, version: string) {
+/** `S` is led by n1, and each of its servers has an R1 consumer of the server's name, as far as it has been read. */
+function planOf(command: Command, version: string, read = servers, config = {}) {
   const cluster = servers
     .reduce((all, name) => all.withServer(name, { version }), aCluster())
     .withStream('S', servers, { config: true });
   const placements = servers.map((name) => {
     const group = { cluster: null, leader: serverName(name), replicas: [], raftGroup: null, leaderSince: null };
-    const consumers = [aConsumer(name, { group: { ...group, desired: null } })];
+    const consumers = read.includes(name) ? [worker({ group: { ...group, desired: null } }, config, name)] : [];
     return cluster.changeStream('S', { consumers, consumerCount: 1 }).placementOf(name, 20);
   });
   const model = modelOf([...cluster.liveness(0), ...cluster.statsz(10), ...placements], 200);
   const context = { readOnly: false, now: at(200), maxAge: defaultMaxAge, apiPrefix: () => ['$JS', 'API'] };
-  return planCommand(model, command, context).losesPositions?.map((key) => consumerPlace(key).name);
+  return planCommand(model, command, context);
 }
+
+const lostBy = (command: Command, version: string) =>
+  planOf(command, version).losesPositions?.map((key) => consumerPlace(key).name);
 
 const n3 = serverName('n3');
 const givenUp = { streams: 0, accounts: [] };
@@ -49,4 +53,14 @@ it.each<[string, Command, string, readonly string[] | undefined]>([
   ],
 ])('%s names the consumers that can lose their position', (_, command, version, names) => {
   expect(lostBy(command, version)).toEqual(names);
+});
+
+it.each<[string, Command]>([
+  ['scaling down', { kind: 'streamScale', stream, replicas: 1 }],
+  ['removing a peer', { kind: 'streamPeerRemove', stream, server: n3 }],
+])('the plan for %s has changed if a durable consumer that it did not name turns out to be at risk', (_, command) => {
+  const plan = (read: string[], config = {}) => planOf(command, '2.14.10', read, config);
+  expect(isPlanStillValid(plan(servers), plan(servers))).toBe(true);
+  expect(isPlanStillValid(plan(['n1', 'n2']), plan(servers))).toBe(false);
+  expect(isPlanStillValid(plan(['n1', 'n2'], { durable: false }), plan(servers, { durable: false }))).toBe(true);
 });

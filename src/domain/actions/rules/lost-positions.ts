@@ -1,3 +1,4 @@
+import { fingerprint } from '../../../lib/fingerprint';
 import type { ConsumerKey, ServerName, StreamKey } from '../../base/ids';
 import type { Version } from '../../base/version';
 import type { ClusterModel, ConsumerModel, ReplicaModel, StreamModel } from '../../cluster/model/cluster-model';
@@ -5,7 +6,7 @@ import { isLasting } from '../../cluster/model/consumer-plan';
 import { consumersOf } from '../../cluster/model/stream-consumers';
 import { expiresSooner } from '../../config/removal/consumers';
 import { allServersSupport, type PermitContext } from '../commands/action';
-import type { Plan } from '../commands/command';
+import type { Plan, PlanBasis } from '../commands/command';
 import type { PreflightResult } from '../commands/preflight';
 import { cancelMaySkipDeliveries } from '../preconditions/cancel-risk';
 import { forgetsUpdatedStreams } from '../preconditions/min-versions';
@@ -20,7 +21,20 @@ export const consumersMigrateSince: Version = { major: 2, minor: 15, patch: 0, p
 /** Names the consumers whose position a change can lose, other than those that it deletes or resets on purpose. */
 export function withLostPositions(plan: Plan, model: ClusterModel, context: PermitContext): Plan {
   const losesPositions = lostPositions(plan, model, context);
-  return losesPositions.length === 0 ? plan : { ...plan, losesPositions };
+  if (losesPositions.length === 0) return plan;
+  return { ...plan, losesPositions, basis: basisWith(losesPositions, plan, model) };
+}
+
+/**
+ * A stream's consumers may not all have been read when a person confirms the plan, but they are before a change of its
+ * replicas is sent. The change is then not sent if it puts a durable consumer at risk that the person has not seen.
+ */
+function basisWith(atRisk: readonly ConsumerKey[], { command, basis }: Plan, model: ClusterModel): PlanBasis {
+  if (command.kind !== 'streamScale' && command.kind !== 'streamUpdate' && command.kind !== 'streamPeerRemove')
+    return basis;
+  const named = new Set(atRisk);
+  const lasting = keysOf(consumersOf(model, command.stream).filter((one) => named.has(one.key) && isLasting(one)));
+  return lasting.length === 0 ? basis : { ...basis, atRisk: fingerprint(lasting.toSorted().join('\n')) };
 }
 
 function lostPositions(plan: Plan, model: ClusterModel, { preflight }: PermitContext): readonly ConsumerKey[] {

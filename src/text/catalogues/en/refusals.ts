@@ -105,5 +105,5 @@ export default {
   consumerReplicasDiffer:
     'Interest retention needs every consumer to have as many replicas as the stream. Change the replicas of its consumers first.',
   removesMessages: 'The change would now delete messages, which your review did not show. Review the action again.',
-  planChanged: 'The leader, peers or configuration changed during your review. Review the action again.',
+  planChanged: 'The leader, peers, consumers or configuration changed during your review. Review the action again.',
 } as const;

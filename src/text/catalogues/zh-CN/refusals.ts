@@ -91,5 +91,5 @@ export default {
   resetNotAllowed: '消费者的投递策略不允许从此序列号开始。',
   consumerReplicasDiffer: '“兴趣”保留策略要求每个消费者的副本数与流相同。请先更改消费者的副本数。',
   removesMessages: '此更改现在会删除消息，而你核对时并非如此。请重新核对。',
-  planChanged: '核对期间，领导者、对等节点或配置发生了变化。请重新核对。',
+  planChanged: '核对期间，领导者、对等节点、消费者或配置发生了变化。请重新核对。',
 } as const;
