@@ -1,7 +1,7 @@
 import { plainJson, printable } from '../../../lib/plain-json';
 import type { AccountId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { Command, Outcome, Plan, PlanBasis } from '../commands/command';
+import type { Command, Outcome, Plan, PlanBasis, PlanBasis } from '../commands/command';
 import type { AuditedOperation, OperationTally } from './operation';
 
 /** One requested action or other operation. Recorded before it is sent, and again when its outcome is known. */
@@ -48,8 +48,11 @@ export type AuditRefusal = 'auditNotSaved' | 'auditNotTaken';
 
 export function auditEntry(id: string, at: LocalMs, actor: Actor, { command, request, basis }: Plan): AuditEntry {
   const sent = request && { ...request, subject: request.subject.join('.') };
-  const { atRisk: _fingerprint, ...before } = basis;
-  return { id, at, actor, command, request: sent, before, end: null };
+  return { id, at, actor, command, request: sent, before: withoutFingerprint(basis), end: null };
+}
+
+function withoutFingerprint({ atRisk: _atRisk, ...readable }: PlanBasis): PlanBasis {
+  return readable;
 }
 
 /** Per cluster. */

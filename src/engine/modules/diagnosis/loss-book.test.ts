@@ -258,7 +258,7 @@ describe('a restart empties a stream in the memory of one server', () => {
 
   it('nor if the connection is back before the consumers are known again', async () => {
     const run = await watching(read(single, 70, true));
-    await run.keep(disconnected, 2000);
+    await run.keep(disconnected as State, 2000);
     run.ms -= 1990;
     await run.keep((ms) => ({ observations: [live(ms), ...restart(single, 'n3').liveness(ms)] }), 2000);
     expect(await run.keep(emptied)).toEqual(['streamRewound 70']);
