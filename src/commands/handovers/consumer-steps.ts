@@ -17,6 +17,7 @@ import {
 import { ownSettings, settingsIn, textsIn, without } from '../../domain/handovers/settings';
 import { ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
+import { repeatOpening } from './repeat-settings';
 import { done, forEach, type HandoverAttempt, type SiteStream } from './site-stream';
 import { tally, type Step, type HandoverContext } from './step';
 
@@ -77,6 +78,7 @@ export function reserveConsumers(context: HandoverContext): HandoverAttempt {
 /** Gives the stream that has taken over each consumer, paused, at the first message that it has not processed. */
 export const placeConsumers: Step = async (context) => {
   const { record, report } = context;
+  await repeatOpening(context);
   // An application may have created a consumer since the pause.
   const held = record.kind === 'convert' && record.legs.length === 1 ? await holdConsumers(context) : done;
   if (!held.ok) return held;

@@ -20,6 +20,7 @@ import { closeStream } from './close-stream';
 import { compare, compareFirstAgain, removeExtras } from './compare';
 import { holdConsumers, reserveConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
+import { wholeSuccessor } from './repeat-settings';
 import { done, type HandoverAttempt } from './site-stream';
 import { closingToken, isLastLeg, settingsOfLeg, tally, type Step, type HandoverContext } from './step';
 
@@ -167,11 +168,11 @@ async function stillClosed({ from, record }: HandoverContext): HandoverAttempt {
 
 /** The old data goes last, and only if it has not changed since it was compared and the other stream is whole. */
 export const deleteOriginal: Step = async (context) => {
-  const { from, to, record } = context;
+  const { from, record } = context;
   const original = await from.find();
   if (!original.ok) return original;
   if (original.value !== null) {
-    const successor = await to.settled();
+    const successor = await wholeSuccessor(context);
     if (!successor.ok) return successor;
     if (record.kind === 'convert' && successor.value.lastSeq < record.lastSeq) return err({ kind: 'streamGone' });
     // An application may have created a consumer since the pause.

@@ -57,12 +57,13 @@ describe('under traffic', { timeout: 300_000 }, () => {
   }
 
   /** The service is killed as soon as it has saved the step. It may have got further by then, or have finished. */
-  async function killServiceAt(step: number, conversion: Conversion) {
+  async function killServiceAt(step: number, conversion: Conversion, meanwhile?: () => Promise<unknown>) {
     const plan = await lab.readyPlan(conversion.choices);
     const killed = lab.atStep(step, () => lab.service.stop('SIGKILL'));
     void lab.confirm(conversion.choices, plan);
     await killed;
     const [saved] = lab.saved();
+    await meanwhile?.();
     await lab.startAgain();
     return { plan, saved: saved!, hasEnded: saved === undefined };
   }
@@ -168,6 +169,22 @@ describe('under traffic', { timeout: 300_000 }, () => {
     await lab.control(id, 'abandon');
     expect(await readAll(client, name)).toEqual(stored);
     expect((await readAll(client, `${name}_CONVERTING`)).length).toBeGreaterThan(290);
+  });
+
+  it('leaves no mirror on a server that was down during the switch', async () => {
+    const { home } = lab.clusters;
+    const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
+    const { plan, saved } = await killServiceAt(2, conversion, () => home.kill('n2'));
+    await waitFor(() => lab.saved()[0]!.steps[lab.saved()[0]!.step]?.name === 'delete', {
+      what: 'the last step',
+      timeoutMs: 120_000,
+    });
+    await home.start('n2');
+    const ended = await resumed(saved.id);
+    const onRestarted = async () => JSON.stringify(await home.monitor('n2', '/jsz?streams=true&config=true'));
+    await expect.poll(onRestarted).not.toContain(`"mirror":{"name":"${conversion.name}"`);
+    expect(await onRestarted()).toContain(conversion.next.stream);
+    await conversion.judge(ended, plan, true);
   });
 
   const leaders = [
