@@ -1,7 +1,7 @@
 import { plainJson, printable } from '../../../lib/plain-json';
 import type { AccountId } from '../../base/ids';
 import type { LocalMs } from '../../base/time';
-import type { Command, Outcome, Plan, PlanBasis, PlanBasis } from '../commands/command';
+import type { Command, Outcome, Plan, PlanBasis } from '../commands/command';
 import type { AuditedOperation, OperationTally } from './operation';
 
 /** One requested action or other operation. Recorded before it is sent, and again when its outcome is known. */
