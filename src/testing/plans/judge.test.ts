@@ -279,6 +279,28 @@ describe('kills', () => {
     expect([short(5), short(3)]).toEqual([expect.stringContaining('replayed'), null]);
   });
 
+  it('blames the kill for what an interest stream drops while most replicas of a consumer in memory restart', () => {
+    const reason = (settings: Settings, servers: string[], outcome: Outcome | null = null) => {
+      const readers = [{ name: 'C', topic: null, ackPolicy: 'explicit', fates: [], settings }] as const;
+      const replicas = [{}, { server: 'n1' }, { server: 'n3' }];
+      const evidence = evidenceOf(move, { scene: { ...interest, readers }, kill: { ...crash, servers }, replicas });
+      const loss = { kind: 'messages', consumer: null, text: '' } as const;
+      return reasonOfKill({ ...evidence, outcome, before: evidence.after }, loss);
+    };
+    const inMemory = { mem_storage: true };
+    expect(reason(inMemory, ['n3', 'n4'])).toContain('majority');
+    expect(reason(inMemory, ['n3', 'n4'], verified)).toBeNull();
+    expect([reason(inMemory, ['n4']), reason({}, ['n3', 'n4'])]).toEqual([null, null]);
+  });
+
+  it('blames the kill for a message that a short ack_wait exhausts while an application works', () => {
+    const update = (change: Settings): Wish => ({ kind: 'consumerUpdate', setting: 'any', change });
+    const story = { scene: { traffic: 'work' }, position: { ackPending: 0 } } as const;
+    expect(broken(update({ ack_wait: 1e9 }), { ...story, kill: crash })).toEqual([]);
+    expect(broken(update({ ack_wait: 1e9 }), story)).toEqual(['verifiedAfterLoss']);
+    expect(broken(update({ description: 'x' }), { ...story, kill: crash })).toEqual(['verifiedAfterLoss']);
+  });
+
   it('does not count against a new limit what was only in the memory of a killed server', () => {
     const story = { scene: { storage: 'memory' }, traffic: 5, left: range(11, 15) } as const;
     expect(broken(edit({ max_msgs: 5 }), story)).toEqual(['tooMany']);

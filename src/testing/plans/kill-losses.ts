@@ -25,9 +25,13 @@ export function reasonOfKill(evidence: Evidence, { kind, consumer, server, lastS
   const isCutToLimit = own !== undefined && limit > 0 && own.firstSeq > own.lastSeq - limit;
   if (kind === 'replica' && isOnKilled && isCutToLimit && scene.storage === 'memory' && scene.retention !== 'limits')
     return 'a restarted replica in memory replayed more messages than its limit';
-  const killedCopies = holdersOf(before, consumer).filter((one) => kill.servers.includes(one));
-  if (isInMemory(scene, consumer) && (isOnKilled || kind === 'messages') && killedCopies.length > 1)
-    return 'in memory on a majority of its servers';
+  const isMostlyKilled = (name: string | null) =>
+    isInMemory(scene, name) && holdersOf(before, name).filter((one) => kill.servers.includes(one)).length > 1;
+  if (isMostlyKilled(consumer) && (isOnKilled || kind === 'messages')) return 'in memory on a majority of its servers';
+  if (kind === 'messages' && isInterest && !wasSent(evidence) && scene.readers.some(({ name }) => isMostlyKilled(name)))
+    return 'a consumer of an interest stream was in memory on a majority of its servers';
+  if (kind === 'position' && consumer === scene.readers[0]?.name && isWorkedWithShortAckWait(scene))
+    return 'a short ack_wait used up the deliveries of a message while a server was down';
   if (consumer === null || !wasOnlyOnKilled(evidence, consumer)) return null;
   if (kill.backAt === null) return 'only on a server that is gone';
   // A consumer with one replica confirms an acknowledgement first, and writes its state a moment later.
@@ -58,6 +62,11 @@ function hasForgottenOneOfThree(evidence: Evidence): boolean {
   const isUpdated = wasSent(evidence) && ['streamUpdate', 'streamScale', 'streamMove'].includes(scene.wish.kind);
   const left = after.replicas.filter(({ lastSeq }) => lastSeq > 0);
   return version.startsWith('2.11.') && isUpdated && left.length >= 2 && left.length === after.replicas.length - 1;
+}
+
+/** The application never learns of a delivery that the kill has swallowed, and it is the message's last. */
+function isWorkedWithShortAckWait({ wish, traffic, readers }: PlanCase): boolean {
+  return traffic === 'work' && readers.length === 1 && wish.kind === 'consumerUpdate' && 'ack_wait' in wish.change;
 }
 
 function widensInterest(wish: Wish): boolean {
