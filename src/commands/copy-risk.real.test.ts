@@ -66,6 +66,15 @@ describeLines('2.14', '2.11')('copying streams between four %s servers', (line) 
     await expectWhole('THREE', 3);
   }, 120_000);
 
+  it('an R2 interest stream is scaled to one replica with its unread messages and its retention', async () => {
+    const { page, stream } = await withBacklog('TWO', 'interest', 2);
+    const scale = { kind: 'streamScale', stream, replicas: 1 } as const;
+    expect((await permitted(page, scale)).detour ?? false).toBe(hasInterestFault);
+    expect(await run(page, scale)).toMatchObject({ kind: 'verified' });
+    expect(await ask('$JS.API.STREAM.INFO.TWO')).toMatchObject({ config: { retention: 'interest', num_replicas: 1 } });
+    await expectWhole('TWO', 1);
+  }, 120_000);
+
   if (hasInterestFault)
     it('an R1 interest stream moves and scales under traffic by way of temporary settings, and loses nothing', async () => {
       const { page, move, edit } = await withBacklog('ONE', 'interest', 1);

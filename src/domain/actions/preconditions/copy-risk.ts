@@ -20,7 +20,7 @@ import { quorumOf } from '../../cluster/raft/quorum';
 import type { Plan } from '../commands/command';
 import type { CrashRisk } from '../commands/refusal';
 import { detourObstacle } from './detour';
-import { leaderOf } from './group';
+import { isInSync, leaderOf } from './group';
 import {
   crashSafeMoveSince,
   durableMoveSince,
@@ -131,8 +131,8 @@ export class CopyRisks {
     const { account, domain, config, replicas } = stream;
     if (config?.retention !== 'interest' || change.changesMore || !this.#editable.has(account)) return false;
     // With a quorum in place, the fault of 2.15 needs a crash or an election as well. The detour is taken all the same.
-    const judged =
-      change.size > replicas.length ? { ...change, kept: 0 } : { ...change, takesLeader: change.kind === 'move' };
+    const takesLeader = change.kind === 'move' || dropsSecondReplica(stream, change);
+    const judged = change.size > replicas.length ? { ...change, kept: 0 } : { ...change, takesLeader };
     const isNeeded = this.#ofCopying(stream, judged) === 'interestAtRisk';
     return isNeeded && detourObstacle(stream) === null && !this.#anyBefore(domain, durableMoveSince);
   }
@@ -178,6 +178,14 @@ export class CopyRisks {
   #versionsIn(domain: DomainName): readonly (string | null)[] {
     return [...(this.#versions.get(domain) ?? [null])];
   }
+}
+
+/**
+ * With a crash, scaling from two replicas to one has the fault of 2.15 too. A detour waits for every replica, so it is not
+ * taken to get rid of one that is behind.
+ */
+function dropsSecondReplica({ replicas }: StreamModel, { kind, size }: PeerChange): boolean {
+  return kind === 'scale' && size === 1 && replicas.length === 2 && replicas.every(isInSync);
 }
 
 function knownVersion(text: string | null): string | null {

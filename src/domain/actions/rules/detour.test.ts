@@ -156,5 +156,16 @@ it('scaling up takes a detour also if the replicas that stay are a quorum, and d
   };
   expect(takesDetour(interest, 3)).toEqual([true, null]);
   expect(takesDetour({ ...interest, sealed: true }, 3)).toEqual([false, null]);
-  expect(takesDetour(interest, 1)).toEqual([false, null]);
+});
+
+it.each([
+  ['2.15.4', ['n1', 'n2'], true],
+  ['2.15.4', ['n1', 'n2', 'n3'], false],
+  ['2.14.11', ['n1', 'n2'], false],
+])('on %s, scaling an interest stream from %s to one replica takes a detour: %s', (version, on, isTaken) => {
+  const { servers, accounts, streams } = cluster(version, interest, on);
+  const [risks, row] = [new CopyRisks(servers.values(), accounts.values()), streams.get(stream)!];
+  expect([risks.takesDetour(row, scaling(row, 1)), risks.of(row, scaling(row, 1))]).toEqual([isTaken, null]);
+  const behind = { ...row, replicas: row.replicas.map((one) => ({ ...one, store: { kind: 'unknown' } as const })) };
+  expect(risks.takesDetour(behind, scaling(behind, 1))).toBe(false);
 });
