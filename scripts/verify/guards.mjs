@@ -111,7 +111,10 @@ export const guards = {
     exampleOf('rolling-'),
     exampleOf('statefulset-'),
   ],
-  'automation/churn': within('src/domain/cluster/assembly', 'coming-and-going forget name-only-row'),
+  'automation/churn': [
+    ...within('src/domain/cluster/assembly', 'coming-and-going forget name-only-row'),
+    ...within('src/domain/cluster', 'facts/listing raft/same-poll'),
+  ],
   stops: [
     ...within(
       'src/domain/actions',

@@ -155,6 +155,23 @@ describe('the health of a stream', () => {
   });
 });
 
+describe.for(['n1', 'n3'])('a stream whose server %s has not responded to the latest polls', (slow) => {
+  const withoutSlow = (...times: readonly number[]) => {
+    const others = peers.filter((name) => name !== slow);
+    const replies = times.flatMap((ms) => others.map((name) => three.placementOf(name, ms)));
+    const now = Math.max(...times);
+    return row([...three.poll(0), ...replies, ...three.rollCall(now)], now + 100).health;
+  };
+
+  it('is healthy while two polls in quick succession are in progress', () => {
+    expect(withoutSlow(5_000, 5_040)).toBe('healthy');
+  });
+
+  it('is unknown once that server has missed a whole poll, however quickly the next ones follow each other', () => {
+    expect([withoutSlow(5_000, 10_000), withoutSlow(5_000, 10_000, 10_040)]).toEqual(['unknown', 'unknown']);
+  });
+});
+
 describe('the leader of a stream', () => {
   it('is the most recently elected of several claimants, whichever responded last', () => {
     const own = (name: string, leaderSince: number) =>

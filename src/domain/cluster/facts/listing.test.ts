@@ -4,7 +4,7 @@ import { accountId, consumerName, serverId, serverName, streamName } from '../..
 import { serverMs } from '../../base/time';
 import type { AccountDetail, ReportedConsumerConfig, ReportedStream } from '../../replies/jsz';
 import { emptyServer, type ServerFacts } from './facts';
-import { currentListing, insertListing, latestResponses, type AccountListing } from './listing';
+import { currentListing, earlierPoll, insertListing, latestResponses, type AccountListing } from './listing';
 import type { Stamp } from './stamp';
 
 const app = accountId('APP');
@@ -76,9 +76,20 @@ describe('a listing', () => {
     expect(insertListing(known, stamp(1), account(stream('ORDERS')), nobody)).toBe(known);
   });
 
-  it('changes nothing when older than the two that are kept', () => {
-    const known = inserted([2, account(stream('ORDERS'))], [3, account(stream('ORDERS'))]);
+  it('changes nothing when older than all that are kept', () => {
+    const known = inserted(...[2, 3, 4, 5, 6, 7].map((time) => [time, account(stream('ORDERS'))] as const));
     expect(insertListing(known, stamp(1), account(stream('ORDERS')), nobody)).toBe(known);
+  });
+
+  it.for([
+    { times: [0, 5000, 10_000], earlier: 5000 },
+    { times: [0, 5000, 10_000, 10_030, 10_250], earlier: 5000 },
+    { times: [10_250, 5000, 10_030, 0, 10_000], earlier: 5000 },
+    { times: [0, 250, 500, 750, 1000, 1250, 1500, 1750], earlier: 750 },
+    { times: [0, 30], earlier: 0 },
+  ])('counts polls within a second as one: $times', ({ times, earlier }) => {
+    const { latest, previous } = inserted(...times.map((time) => [time, account(stream('ORDERS'))] as const));
+    expect(earlierPoll(latest.stamp, previous!).time).toBe(earlier);
   });
 
   it('excludes stream configurations and consumers, which are kept separately', () => {

@@ -11,7 +11,7 @@ import type {
 } from '../../replies/jsz';
 import type { ServerFacts } from './facts';
 import { sameState } from './same-state';
-import { compareStamps, isNewer, type Stamp } from './stamp';
+import { clearlyLater, compareStamps, isNewer, newestFew, type Stamp } from './stamp';
 
 /** One server's report on one account's streams. A stream that it omits has no replica there. */
 export interface StreamListing {
@@ -24,7 +24,12 @@ export interface StreamListing {
 export interface StreamPositions {
   readonly stamp: Stamp;
   readonly lastSeq: ReadonlyMap<StreamName, Count>;
+  /** The replies before that listing, newest first: see {@link earlierPoll}. */
+  readonly older: readonly { readonly stamp: Stamp }[];
 }
+
+/** With this many, the replies reach back a second even while advisories start a poll every 250 ms. */
+const maxOlderReplies = 4;
 
 /** A stream's latest configuration and consumers, from whichever reply included them. */
 interface RetainedDetails {
@@ -75,13 +80,24 @@ export function insertListing(
   const kept = keepDetails(known.kept, stamp, detail, pool);
   if (order > 0) {
     const latest = listing(stamp, detail);
-    const previous = { stamp: known.latest.stamp, lastSeq: positions(known.latest.streams.values()) };
+    const previous = positionsAfter(known.previous, known.latest.stamp, known.latest.streams.values());
     return { account: detail.id, accountName: detail.name, latest, previous, kept: pruned(kept, latest) };
   }
-  const isSecond = isNewer(stamp, known.previous?.stamp);
-  if (!isSecond && kept === known.kept) return known;
-  const previous = isSecond ? { stamp, lastSeq: positions(detail.streams) } : known.previous;
-  return { ...known, previous, kept };
+  const previous =
+    known.previous === null || isNewer(stamp, known.previous.stamp)
+      ? positionsAfter(known.previous, stamp, detail.streams)
+      : withOlderReply(known.previous, stamp);
+  return previous === known.previous && kept === known.kept ? known : { ...known, previous, kept };
+}
+
+/**
+ * The server's reply to the poll before its latest. Polls for different purposes can follow each other within
+ * milliseconds, as when a new stream's configuration is read at once. Such polls count as one here.
+ */
+export function earlierPoll(latest: Stamp, previous: StreamPositions): Stamp {
+  let earlier = previous.stamp;
+  for (const { stamp } of previous.older) if (latest.at - earlier.at < clearlyLater) earlier = stamp;
+  return earlier;
 }
 
 const none: ReadonlyMap<StreamName, ReportedStream> = new Map();
@@ -139,10 +155,21 @@ function withParts(
   return { name, created, group, config, state, consumers, mirror, sources };
 }
 
-function positions(streams: Iterable<ReportedStream>): ReadonlyMap<StreamName, Count> {
+function positionsAfter(
+  before: StreamPositions | null,
+  stamp: Stamp,
+  streams: Iterable<ReportedStream>,
+): StreamPositions {
   const lastSeq = new Map<StreamName, Count>();
   for (const stream of streams) lastSeq.set(stream.name, stream.state.lastSeq);
-  return lastSeq;
+  const older = before === null ? [] : newestFew(before.older, { stamp: before.stamp }, maxOlderReplies);
+  return { stamp, lastSeq, older };
+}
+
+function withOlderReply(positions: StreamPositions, stamp: Stamp): StreamPositions {
+  if (compareStamps(stamp, positions.stamp) === 0) return positions;
+  const older = newestFew(positions.older, { stamp }, maxOlderReplies);
+  return older === positions.older ? positions : { ...positions, older };
 }
 
 export function keepDetails(

@@ -9,14 +9,16 @@ const maxPollSpread: DurationMs = 3_000;
 interface ReportTimes {
   readonly time: ServerMs;
   readonly before: { readonly time: ServerMs } | null;
+  /** If this is not given, the previous report stands for the earlier poll. */
+  readonly earlierPollTime?: ServerMs | undefined;
 }
 
 /**
  * Whether one replica missed a whole stream poll that the other responded to. A server may respond to liveness polls
  * while its JSZ hangs. Its old store position is then stale, and the interval could hide any number of messages.
  */
-export function isLate(replica: Pick<StorePosition, 'time'>, { time, before }: ReportTimes): boolean {
-  return replica.time < (before?.time ?? time) - maxPollSpread;
+export function isLate(replica: Pick<StorePosition, 'time'>, other: ReportTimes): boolean {
+  return replica.time < (other.earlierPollTime ?? other.before?.time ?? other.time) - maxPollSpread;
 }
 
 /** Whether any report is late compared with any other. */

@@ -1,7 +1,7 @@
 import { approximate, compare, subtract, type Count } from '../../base/count';
-import type { DurationMs, ServerMs } from '../../base/time';
+import { serverMs, type DurationMs, type ServerMs } from '../../base/time';
 import type { ReportedStream } from '../../replies/jsz';
-import type { StreamPositions } from '../facts/listing';
+import { earlierPoll, type StreamPositions } from '../facts/listing';
 import { alignedTimes, type Stamp } from '../facts/stamp';
 
 /** A replica's latest and previous position, with times that are comparable across servers: see `alignedTime`. */
@@ -17,6 +17,8 @@ export interface StorePosition {
   /** Add this to a time by that server's clock to compare it with `time` (ms). */
   readonly shift: DurationMs;
   readonly before: { readonly lastSeq: Count; readonly time: ServerMs } | null;
+  /** When the server responded to the poll before its latest: see {@link earlierPoll}. */
+  readonly earlierPollTime?: ServerMs | undefined;
 }
 
 /** A replica's reported position, with the one from the previous response. */
@@ -27,6 +29,7 @@ export function storePosition(
 ): StorePosition {
   const { time, before: timeBefore } = alignedTimes(stamp, previous?.stamp ?? null);
   const lastSeq = previous?.lastSeq.get(name);
+  const shift = time - stamp.time;
   return {
     lastSeq: state.lastSeq,
     firstSeq: state.firstSeq,
@@ -34,8 +37,9 @@ export function storePosition(
     firstTime: state.firstTime,
     lastTime: state.lastTime,
     time,
-    shift: time - stamp.time,
+    shift,
     before: lastSeq !== undefined && timeBefore !== null ? { lastSeq, time: timeBefore } : null,
+    earlierPollTime: previous === null ? undefined : serverMs(earlierPoll(stamp, previous).time + shift),
   };
 }
 
