@@ -14,12 +14,19 @@ import {
   type KeptConsumer,
   type SeenConsumer,
 } from '../../domain/handovers/consumers';
-import { ownSettings, settingsIn, textsIn, without } from '../../domain/handovers/settings';
+import {
+  finalSettings,
+  openedSettings,
+  ownSettings,
+  settingsIn,
+  textsIn,
+  without,
+} from '../../domain/handovers/settings';
 import { ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
-import { repeatOpening } from './repeat-settings';
+import { repeatSettings } from './repeat-settings';
 import { done, forEach, type HandoverAttempt, type SiteStream } from './site-stream';
-import { tally, type Step, type HandoverContext } from './step';
+import { settingsOfLeg, tally, type Step, type HandoverContext } from './step';
 
 /** For how long applications may acknowledge what they have already been given (ms). */
 const ackTime: DurationMs = 10_000;
@@ -78,7 +85,8 @@ export function reserveConsumers(context: HandoverContext): HandoverAttempt {
 /** Gives the stream that has taken over each consumer, paused, at the first message that it has not processed. */
 export const placeConsumers: Step = async (context) => {
   const { record, report } = context;
-  await repeatOpening(context);
+  // The requests below show whether this has helped.
+  await repeatSettings(context);
   // An application may have created a consumer since the pause.
   const held = record.kind === 'convert' && record.legs.length === 1 ? await holdConsumers(context) : done;
   if (!held.ok) return held;
@@ -137,10 +145,17 @@ function removeAcknowledged({ to, record }: HandoverContext, consumer: JsonObjec
 
 /** Gives the stream its final settings, and lets its consumers go on. */
 export const resumeConsumers: Step = async (context) => {
-  const { to, record } = context;
-  const updated = record.kind === 'convert' ? await to.update(settingsIn(record.wanted)) : done;
-  return updated.ok ? releaseConsumers(to, carriedBy(context)) : updated;
+  const updated = context.record.kind === 'convert' ? await giveFinalSettings(context) : done;
+  return updated.ok ? releaseConsumers(context.to, carriedBy(context)) : updated;
 };
+
+async function giveFinalSettings({ to, record }: HandoverContext): HandoverAttempt {
+  const copy = await to.look();
+  if (!copy.ok) return copy;
+  // The leader may be a replica that has missed the switch.
+  const opened = openedSettings(copy.value.settings, settingsOfLeg(record).to);
+  return to.update(finalSettings(opened, settingsIn(record.wanted)));
+}
 
 /** Ends the handover's pause. A consumer that a person had paused stays so, for as long as that was meant to last. */
 export function releaseConsumers(stream: SiteStream, consumers: readonly KeptConsumer[]): HandoverAttempt {

@@ -3,34 +3,29 @@
  * keeps its replica as a mirror, or does not run it at all. The same update, sent once more, mends both.
  * See docs/internals/server-facts.md.
  */
+import { hasReached } from '../../domain/handovers/course';
 import type { SeenStream } from '../../domain/handovers/plan';
-import { ownSettings, settingsIn, takesWrites } from '../../domain/handovers/settings';
-import type { HandoverAttempt } from './site-stream';
-import { isLastLeg, settingsOfLeg, type HandoverContext } from './step';
+import { finalSettings, isMadeBy, openedSettings, settingsIn } from '../../domain/handovers/settings';
+import { done, type HandoverAttempt } from './site-stream';
+import { isByMirror, isLastLeg, settingsOfLeg, type HandoverContext } from './step';
 
-const isByMirror = ({ record }: HandoverContext) => record.steps.some(({ name }) => name === 'mirror');
-
-/** For a copy that has been opened, and does not have its final settings yet. The next request shows whether it has helped. */
-export async function repeatOpening(context: HandoverContext): Promise<void> {
-  if (isByMirror(context)) await context.to.update(settingsOfLeg(context.record).to);
+/** Sends a promoted mirror its own settings, because a person may have edited it while the run was stopped. */
+export async function repeatSettings({ to, record }: HandoverContext): HandoverAttempt {
+  if (!isByMirror(record)) return done;
+  const found = await to.settings();
+  if (!found.ok) return found;
+  const planned = settingsOfLeg(record).to;
+  const opened = openedSettings(found.value ?? planned, planned);
+  const lacksFinal = isLastLeg(record) && hasReached(record, 'delete') && isMadeBy(record.id, opened);
+  return to.update(lacksFinal ? finalSettings(opened, settingsIn(record.wanted)) : opened);
 }
 
 /** Waits until the stream that has taken over is in sync on all its servers, and gives them all its settings. */
 export async function wholeSuccessor(context: HandoverContext): HandoverAttempt<SeenStream> {
-  const { to, record } = context;
-  if (!isByMirror(context)) return to.settled();
-  if (isLastLeg(record)) {
-    const found = await to.find();
-    if (found.ok && found.value !== null) await repeatOwn(context, found.value);
-  } else await repeatOpening(context);
-  const settled = await to.settled();
+  // The next request shows whether this has helped.
+  await repeatSettings(context);
+  const settled = await context.to.settled();
   // A server that was down until now has missed the update.
-  const repeated = settled.ok ? await repeatOwn(context, settled.value) : settled;
+  const repeated = settled.ok ? await repeatSettings(context) : settled;
   return repeated.ok ? settled : repeated;
-}
-
-/** The leader's own settings come first, because a person may have edited the stream while the run was stopped. */
-function repeatOwn({ to, record }: HandoverContext, { settings }: SeenStream): HandoverAttempt {
-  if (takesWrites(settings)) return to.update(ownSettings(settings));
-  return to.update(isLastLeg(record) ? settingsIn(record.wanted) : settingsOfLeg(record).to);
 }

@@ -11,7 +11,7 @@ import { err, ok, type Result } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import type { Family } from '../../wire/decoded';
 import { streamReply } from '../../wire/ops/change';
-import { seenConsumerReply, seenConsumersReply, seenStreamReply } from '../../wire/ops/handover';
+import { seenConsumerReply, seenConsumersReply, seenStreamReply, settingsReply } from '../../wire/ops/handover';
 import { isRefusal, refusalOf, type errorCodes, type Queried } from '../account/api-request';
 import type { HandoverSite } from './site';
 
@@ -69,6 +69,12 @@ export class SiteStream {
     const found = await this.find();
     if (!found.ok) return found;
     return found.value === null ? err({ kind: 'streamGone' }) : ok(found.value);
+  }
+
+  /** Unlike {@link find}, this needs no leader. `null`: no server runs such a stream. */
+  async settings(): HandoverAttempt<JsonObject | null> {
+    const found = await this.read(['STREAM', 'INFO', this.place.name], null, settingsReply);
+    return !found.ok && isRefused(found.error, 'streamNotFound') ? ok(null) : found;
   }
 
   create(settings: JsonObject): HandoverAttempt {

@@ -28,6 +28,11 @@ export function tally({ record, note }: HandoverContext, change: Partial<Handove
   note({ tally: { ...record.tally, ...change } });
 }
 
+/** Whether the handover makes a mirror of its own. A failover uses one that exists. */
+export function isByMirror({ steps }: HandoverRecord): boolean {
+  return steps.some(({ name }) => name === 'mirror');
+}
+
 export function isLastLeg(record: HandoverRecord): boolean {
   return currentLeg(record) === record.legs.length - 1;
 }

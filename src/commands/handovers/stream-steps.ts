@@ -9,12 +9,14 @@ import {
   closedSettings,
   isMadeBy,
   mirrorSettings,
+  openedSettings,
   ownSettings,
   takesWrites,
   withFailoverMark,
 } from '../../domain/handovers/settings';
 import { err } from '../../lib/result';
 import { streamReply } from '../../wire/ops/change';
+import { settingsReply } from '../../wire/ops/handover';
 import { getMessage } from '../messages/message';
 import { closeStream } from './close-stream';
 import { compare, compareFirstAgain, removeExtras } from './compare';
@@ -22,7 +24,7 @@ import { holdConsumers, reserveConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
 import { wholeSuccessor } from './repeat-settings';
 import { done, type HandoverAttempt } from './site-stream';
-import { closingToken, isLastLeg, settingsOfLeg, tally, type Step, type HandoverContext } from './step';
+import { closingToken, isByMirror, isLastLeg, settingsOfLeg, tally, type Step, type HandoverContext } from './step';
 
 /** A stream is closed once this few messages are left to compare, or after so many rounds that did not get there. */
 const smallTail = 200;
@@ -88,7 +90,7 @@ export const verifyCopy: Step = async (context) => {
 /** Stops the writes to the stream that gives. A mirror of it is then brought level. */
 export const closeOriginal: Step = async (context) => {
   const { deps, from, record } = context;
-  const isMirrored = record.steps.some(({ name }) => name === 'mirror');
+  const isMirrored = isByMirror(record);
   let original = await from.look();
   for (let round = 0; isMirrored && round < maxRounds && original.ok; round += 1) {
     if (original.value.lastSeq - context.record.verifiedTo < smallTail) break;
@@ -130,7 +132,8 @@ export const detachMirror: Step = async (context) => {
     from.place.account === to.place.account &&
     'name' in origin
   ) {
-    const closed = jsonText(closedSettings(origin, closingToken(record, 'from')));
+    const current = await from.once(['STREAM', 'INFO', from.place.name], '', settingsReply);
+    const closed = jsonText(closedSettings(current.ok ? current.value : origin, closingToken(record, 'from')));
     await from.once(['STREAM', 'UPDATE', from.place.name], closed, streamReply, true);
   }
   const mirror = await to.look();
@@ -148,7 +151,7 @@ export const openCopy: Step = async (context) => {
     const unchanged = isFailover ? done : await stillClosed(context);
     if (!unchanged.ok) return unchanged;
     const mark = { origin: from.key, sequence: record.lastSeq, time: copy.value.lastTime ?? serverMs(0) };
-    const { to: settings } = settingsOfLeg(record);
+    const settings = openedSettings(copy.value.settings, settingsOfLeg(record).to);
     const opened = await to.update(isFailover ? withFailoverMark(settings, mark) : settings);
     if (!opened.ok) return opened;
   }

@@ -1,6 +1,6 @@
 import { currentLeg, hasReached } from '../../domain/handovers/course';
 import { freshLeg } from '../../domain/handovers/record';
-import { isMadeBy, takesWrites } from '../../domain/handovers/settings';
+import { isMadeBy, openedSettings, takesWrites } from '../../domain/handovers/settings';
 import { err } from '../../lib/result';
 import { releaseConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
@@ -22,7 +22,8 @@ export const reopen: Step = async (context) => {
   }
   const original = await from.look();
   if (!original.ok) return original;
-  const opened = takesWrites(original.value.settings) ? done : await from.update(settingsOfLeg(record).from);
+  const { settings } = original.value;
+  const opened = takesWrites(settings) ? done : await from.update(openedSettings(settings, settingsOfLeg(record).from));
   const leg = currentLeg(record);
   const released = opened.ok && leg === 0 ? await releaseConsumers(from, record.consumers) : opened;
   if (!released.ok) return released;

@@ -34,6 +34,10 @@ export function without(settings: JsonObject, names: readonly string[]): JsonObj
   return Object.fromEntries(Object.entries(settings).filter(([name]) => !names.includes(name)));
 }
 
+function only(settings: JsonObject, names: readonly string[]): JsonObject {
+  return Object.fromEntries(Object.entries(settings).filter(([name]) => names.includes(name)));
+}
+
 export function textsIn(json: Json | undefined): readonly string[] {
   return (json !== undefined && isList(json) ? json : [json]).filter((one) => typeof one === 'string');
 }
@@ -101,16 +105,31 @@ export function mirrorSettings(settings: JsonObject, mirror: JsonObject): JsonOb
 }
 
 export function promotedSettings(mirror: JsonObject, origin: JsonObject, subjects: readonly string[]): JsonObject {
-  const taken = Object.entries(origin).filter(([name]) => publishingSettings.includes(name));
   // Servers refuse a duplicate window that is longer than `max_age`, and give a stream without one their default.
   const window = Number(origin['duplicate_window'] ?? 0);
   const fitsWindow = window > 0 && window <= (Number(mirror['max_age'] ?? 0) || Infinity);
   return {
     ...without(mirror, ['mirror', 'mirror_direct']),
-    ...Object.fromEntries(taken),
+    ...only(origin, publishingSettings),
     ...(fitsWindow && { duplicate_window: window }),
     subjects,
   };
+}
+
+/**
+ * Lets a mirror or a closed stream take writes as planned. Its other settings stay as they are now, because a person may
+ * have raised a limit since the plan, and the planned limit would then remove messages.
+ */
+export function openedSettings(current: JsonObject, planned: JsonObject): JsonObject {
+  if (takesWrites(current)) return ownSettings(current);
+  const promoted = promotedSettings(without(current, notOnMirrors), planned, []);
+  return { ...without(promoted, ['subjects']), ...only(planned, [...notOnMirrors, 'metadata']) };
+}
+
+/** Takes back what {@link provisionalSettings} has changed, and leaves all else as it is now. */
+export function finalSettings(current: JsonObject, wanted: JsonObject): JsonObject {
+  const names = ['retention', 'deny_delete', 'deny_purge'];
+  return withMetadata({ ...current, ...only(wanted, names) }, {}, (key) => key === ownerKey);
 }
 
 /** `null` removes the mark. */

@@ -81,6 +81,16 @@ export class Conversion {
     for (const [body, ack] of this.traffic.acknowledged) if (ack.seq === seq) this.#deleted.add(body);
   }
 
+  /** Changes the copy's settings as a person would. The judge then expects them of the new stream. */
+  async editCopy(change: object): Promise<void> {
+    const [client, { stream }] = [this.#clients[1]!, this.next];
+    const { config } = await ask(client, `STREAM.INFO.${stream}`);
+    expect(await ask(client, `STREAM.UPDATE.${stream}`, { ...(config as object), ...change })).toMatchObject({
+      config: change,
+    });
+    this.#config = { ...this.#config, ...change };
+  }
+
   /** `mayRepeat`: a server was killed, which repeats deliveries by itself. */
   async judge(ended: Handover, plan: HandoverPlan, mayRepeat = false): Promise<void> {
     const { traffic, choices } = this;

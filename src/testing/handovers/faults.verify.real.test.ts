@@ -171,6 +171,12 @@ describe('under traffic', { timeout: 300_000 }, () => {
     expect((await readAll(client, `${name}_CONVERTING`)).length).toBeGreaterThan(290);
   });
 
+  it('keeps a limit that a person has raised while it was stopped', async () => {
+    const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
+    const { plan, saved } = await killServiceAt(1, conversion, () => conversion.editCopy({ max_bytes: 50_000_000 }));
+    await conversion.judge(await resumed(saved.id), plan);
+  });
+
   it('leaves no mirror on a server that was down during the switch', async () => {
     const { home } = lab.clusters;
     const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();

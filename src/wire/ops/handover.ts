@@ -26,6 +26,11 @@ export const seenStreamReply = apiFamily<SeenStream | null>('STREAM.INFO', (repl
   };
 });
 
+/** Only the configuration in `STREAM.INFO`, which a follower knows too. */
+export const settingsReply = apiFamily<JsonObject>('STREAM.INFO', (reply) =>
+  asReceived(field(reply, 'config', fields)),
+);
+
 export const seenConsumerReply = apiFamily<SeenConsumer>('CONSUMER.INFO', seenConsumer);
 
 /** One page of `CONSUMER.LIST`, without Conclave's own. `isWhole`: the leader of each consumer has responded. */
