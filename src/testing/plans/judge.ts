@@ -74,7 +74,8 @@ function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   if (mayThinReplica.includes('newReplica') && isOfNewReplica && !isVerified) return 'the plan named the new replica';
   const isKillDuring = wasSent(evidence) && kill !== null && kill.at <= times.ended;
   // The other risks are also of a crash soon after the change. On 2.11 any change has that risk, but a plan names only one.
-  const isBrief = risk === 'crashDuringScaling' && !evidence.version.startsWith('2.11.');
+  const isBrief =
+    (risk === 'crashDuringScaling' || risk === 'crashDuringScalingDown') && !evidence.version.startsWith('2.11.');
   const isAtRisk = risk !== undefined && (isBrief ? isKillDuring : wasSent(evidence) && kill !== null);
   const isOfKilled = wasSent(evidence) && kill?.servers.some((server) => server === loss.server) === true;
   const named = isAtRisk ? risk : isOfKilled ? mayThinReplica.find((cause) => cause !== 'newReplica') : undefined;

@@ -1,5 +1,5 @@
 /** On these servers, a crash during the change, or soon after it, can lose all the stream's messages. */
-export type CrashRisk = 'crashDuringMove' | 'crashDuringScaling' | 'crashAfterUpdate';
+export type CrashRisk = 'crashDuringMove' | 'crashDuringScaling' | 'crashDuringScalingDown' | 'crashAfterUpdate';
 
 /** Why an action is refused. Each reason has its own message. */
 export type RefusalReason =

@@ -11,6 +11,7 @@
  * A replica of an interest stream deletes what none of its own consumers needs, and the consumers change peers apart from
  * their stream. On every version, they can leave a replica that is still being copied from. From 2.15 on, they can also
  * come to a new replica too late, and a leader that is leaving stays the source of the copy although a quorum remains.
+ * With a crash, scaling such a stream from two replicas to one has that fault too.
  */
 import type { AccountId, DomainName, ServerName } from '../../base/ids';
 import { isAtLeast, parseVersion, type Version } from '../../base/version';
@@ -40,6 +41,7 @@ const copyRisks = [
   'onlyCopyAtRisk',
   'crashDuringMove',
   'crashDuringScaling',
+  'crashDuringScalingDown',
   'crashAfterUpdate',
 ] as const;
 
@@ -48,7 +50,7 @@ export function isCopyRisk(reason: string): reason is CopyRisk {
 }
 
 export function isCrashRisk(reason: string): reason is CrashRisk {
-  return reason === 'crashDuringMove' || reason === 'crashDuringScaling' || reason === 'crashAfterUpdate';
+  return isCopyRisk(reason) && reason !== 'interestAtRisk' && reason !== 'onlyCopyAtRisk';
 }
 
 export interface StreamAtRisk {
@@ -131,9 +133,11 @@ export class CopyRisks {
     const { account, domain, config, replicas } = stream;
     if (config?.retention !== 'interest' || change.changesMore || !this.#editable.has(account)) return false;
     // With a quorum in place, the fault of 2.15 needs a crash or an election as well. The detour is taken all the same.
-    const takesLeader = change.kind === 'move' || dropsSecondReplica(stream, change);
+    const takesLeader = change.kind === 'move';
     const judged = change.size > replicas.length ? { ...change, kept: 0 } : { ...change, takesLeader };
-    const isNeeded = this.#ofCopying(stream, judged) === 'interestAtRisk';
+    const risk = this.#ofCopying(stream, judged);
+    // A detour waits for every replica, so it is not taken to get rid of one that is behind.
+    const isNeeded = risk === 'interestAtRisk' || (risk === 'crashDuringScalingDown' && replicas.every(isInSync));
     return isNeeded && detourObstacle(stream) === null && !this.#anyBefore(domain, durableMoveSince);
   }
 
@@ -151,11 +155,12 @@ export class CopyRisks {
   }
 
   #ofCopying(
-    { domain, config }: StreamModel,
+    { domain, config, replicas }: StreamModel,
     { kind, kept, size, takesLeader = false, switchesInterest = false }: PeerChange,
   ): CopyRisk | null {
     const isInterest = config?.retention === 'interest' || switchesInterest;
     const hasNewerFault = isInterest && this.#anyFrom(domain, interestCopyFaultSince);
+    if (hasNewerFault && kind === 'scale' && size === 1 && replicas.length === 2) return 'crashDuringScalingDown';
     if (kept >= quorumOf(size)) return hasNewerFault && takesLeader ? 'interestAtRisk' : null;
     if (hasNewerFault || (isInterest && kind === 'move')) return 'interestAtRisk';
     const anyBefore = (fixed: Version) => this.#anyBefore(domain, fixed);
@@ -178,14 +183,6 @@ export class CopyRisks {
   #versionsIn(domain: DomainName): readonly (string | null)[] {
     return [...(this.#versions.get(domain) ?? [null])];
   }
-}
-
-/**
- * With a crash, scaling from two replicas to one has the fault of 2.15 too. A detour waits for every replica, so it is not
- * taken to get rid of one that is behind.
- */
-function dropsSecondReplica({ replicas }: StreamModel, { kind, size }: PeerChange): boolean {
-  return kind === 'scale' && size === 1 && replicas.length === 2 && replicas.every(isInSync);
 }
 
 function knownVersion(text: string | null): string | null {

@@ -168,4 +168,5 @@ it.each([
   expect([risks.takesDetour(row, scaling(row, 1)), risks.of(row, scaling(row, 1))]).toEqual([isTaken, null]);
   const behind = { ...row, replicas: row.replicas.map((one) => ({ ...one, store: { kind: 'unknown' } as const })) };
   expect(risks.takesDetour(behind, scaling(behind, 1))).toBe(false);
+  expect(risks.of(behind, scaling(behind, 1))).toBe(isTaken ? 'crashDuringScalingDown' : null);
 });

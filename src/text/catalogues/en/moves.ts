@@ -20,6 +20,8 @@ export default {
       'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move, or its new server in the minute after it, even with an intact disk.',
     crashDuringScaling:
       'On these versions of nats-server, this stream can lose all its messages, or its consumers their positions, if one of its servers crashes before the new replicas are in sync, even with an intact disk.',
+    crashDuringScalingDown:
+      'From nats-server 2.15 on, a stream with Interest retention can lose messages that a consumer needs if one of its servers crashes while it is scaled from R2 to R1.',
     crashAfterUpdate:
       'From nats-server 2.11.0 to 2.12.2, a server that crashes in the minute after any change to a stream can delete its replica when it restarts. An R1 stream is then gone, and an R2 stream has no leader.',
   },

@@ -30,6 +30,8 @@ export default {
     'Before nats-server 2.15, an R1 stream can lose all its messages if its server crashes during the move. Back up such a stream, and move it from its own page.',
   crashDuringScaling:
     'Before nats-server 2.15, an R1 stream that gets more replicas, and before 2.12 any stream that at least doubles them, can lose all its messages if a server crashes before the new ones are in sync. Back up such a stream, and scale it from its own page.',
+  crashDuringScalingDown:
+    'From nats-server 2.15 on, a stream with Interest retention can lose messages if a server crashes while it is scaled from R2 to R1. Back up such a stream, and scale it from its own page.',
   crashAfterUpdate:
     'From nats-server 2.11.0 to 2.12.2, a server that crashes in the minute after a change to a stream can delete its replica, which an R1 or R2 stream cannot spare. Back up such a stream, and change it from its own page.',
   notACopy: 'This server holds no replica of the stream.',

@@ -17,6 +17,8 @@ export default {
       '在 nats-server 2.15 之前，若 R1 流所在的服务器在迁移期间崩溃，或新服务器在迁移后一分钟内崩溃，即使磁盘完好，该流也可能丢失全部消息。',
     crashDuringScaling:
       '在这些版本的 nats-server 上，若此流的某台服务器在新副本同步完成前崩溃，即使磁盘完好，此流也可能丢失全部消息，或其消费者丢失位置。',
+    crashDuringScalingDown:
+      '自 nats-server 2.15 起，保留策略为 Interest 的流从 R2 缩减为 R1 时，若其某台服务器崩溃，可能丢失消费者仍需要的消息。',
     crashAfterUpdate:
       '在 nats-server 2.11.0 至 2.12.2 上，若服务器在流发生任何更改后的一分钟内崩溃，重启时可能删除其副本。R1 流会因此消失，R2 流则没有领导者。',
   },
