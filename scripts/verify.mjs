@@ -4,6 +4,7 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { ensureDependencies } from './setup/dependencies.mjs';
 import { requireNode } from './setup/node-version.mjs';
+import { startCpuMeter } from './test/costs.mjs';
 import { slowness } from './test/machine-speed.mjs';
 import { PartInputs } from './verify/inputs.mjs';
 import { provide } from './verify/needs.mjs';
@@ -95,6 +96,7 @@ async function verify({ chosen, filters, endsAt }) {
   // Compilers must not run beside servers. If something cannot be had, the parts that need it say so.
   for (const { part } of queue.filter(fits)) await provide(part.needs).catch(() => null);
 
+  const cpuMinutes = startCpuMeter();
   /** @type {Record<'passed' | 'failed' | 'out of time', string[]>} */
   const ended = { passed: [], failed: [], 'out of time': [] };
   await runSideBySide(queue, places(), async (job) => {
@@ -112,7 +114,8 @@ async function verify({ chosen, filters, endsAt }) {
       keepResult(name, { result, at: new Date().toISOString(), seconds, ...fingerprints });
   });
 
-  console.log(`\nThe run took ${minutesOf(process.uptime())}.`);
+  const cpu = `${Math.round(cpuMinutes())} CPU minutes on ${availableParallelism()} cores`;
+  console.log(`\nThe run took ${minutesOf(process.uptime())}. Its parts needed ${cpu}.`);
   for (const [result, names] of Object.entries(ended))
     if (names.length > 0) console.log(`${names.length} ${result}: ${names.join(', ')}`);
   process.exitCode = ended.failed.length === 0 ? 0 : 1;
