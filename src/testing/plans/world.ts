@@ -113,9 +113,10 @@ export async function openConclave(
   });
   if (!answer.ok) throw new Error(answer.error.code);
 
-  /** Follows a change that goes on in the background to its outcome, as a run does. */
+  /** Follows a change that goes on in the background to its outcome, and cancels a move that is leaderless, as a run does. */
   async function finish(plan: Plan, outcome: Outcome): Promise<Outcome> {
-    if (commands === undefined || outcome.kind !== 'notVerified' || outcome.reason !== 'running') return outcome;
+    const isUnfinished = outcome.kind === 'notVerified' && ['running', 'leaderless'].includes(outcome.reason);
+    if (commands === undefined || !isUnfinished) return outcome;
     const deadline = Date.now() + backgroundFor;
     const last = await commands.finishStep(plan, outcome, () => Date.now() > deadline, {});
     // A run calls a move aborted once it has taken it back, but it was sent.

@@ -156,7 +156,7 @@ export default {
     timeout: 'Sent, but not verified. The action may still complete: check before retrying.',
     connectionLost: 'Sent, but the connection was lost, so the outcome is unknown. Check before retrying.',
     leaderless:
-      'Sent, but there is no leader now. The peers that could take over may not be responding: check the servers.',
+      'Sent, but there is no leader now. The peers that could take over may not be responding: check the servers. If they all respond and a stream was being moved, select “Cancel change…” on its page.',
     otherLeader: 'The elected leader is not the server you requested.',
     elsewhere: 'The replica moved, but to a server without the requested tag.',
     stillConnected: 'The client was notified but is still connected. Not all clients reconnect when asked.',
