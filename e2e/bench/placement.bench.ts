@@ -1,4 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
+import { slowness } from '../../scripts/test/machine-speed.mjs';
 import { forWork, report } from '../../src/testing/bench-results';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { goTo, openDemo } from '../support/console';
@@ -8,6 +9,8 @@ import { mainThreadFrames, mainThreadTasks } from './trace';
 const streams = 10_000;
 const servers = 9;
 const categories = ['toplevel', 'devtools.timeline', 'disabled-by-default-devtools.timeline'];
+/** The reference machine must drop no frame. A faster one still draws only 60 frames a second (ms). */
+const maxFrameInterval = 20 * Math.max(1, slowness());
 
 let world: ScriptedWorld;
 test.beforeEach(async ({ page }) => {
@@ -44,10 +47,10 @@ for (const [what, move] of [
     const frames = await framesWhile(page, move);
     const work = mainThreadFrames(await browser.stopTracing());
     clearInterval(busy);
-    const late = frames.filter((ms) => ms > 20).length;
-    report(`placement matrix: frame interval while ${what}, ${streams} streams`, 'ms', frames, { p99: 20 });
+    const late = frames.filter((ms) => ms > maxFrameInterval).length;
+    report(`placement matrix: frame interval while ${what}, ${streams} streams`, 'ms', frames, { p99: maxFrameInterval });
     report(`placement matrix: frame time while ${what}, ${streams} streams`, 'ms', work, forWork({ p95: 16 }));
-    console.log(`${late} of ${frames.length} frames over 20 ms: ${((100 * late) / frames.length).toFixed(2)} %`);
+    console.log(`${late} of ${frames.length} frames were late: ${((100 * late) / frames.length).toFixed(2)} %`);
   });
 
 test('placement matrix: main thread during polling', async ({ browser, page }) => {

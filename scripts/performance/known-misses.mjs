@@ -11,6 +11,11 @@ export const knownMisses = {
     what: 'The longest task while a list of 10,000 streams is watched',
     why: "About twice a minute, Chromium collects the garbage of the page's heap of 35 MiB.",
   },
+  'sign-in against the CLI, 1000 streams on 5 servers': {
+    upTo: { median: 85 },
+    what: 'Signing in to five servers with 1,000 streams, as a share of the time of the CLI',
+    why: 'It lies between 62 and 66 % on fast machines, and was 79 % on one that needs 0.7 s for the sorting.',
+  },
   'a million messages, page: search against the CLI': {
     upTo: { median: 2.8 },
     what: 'Searching at full speed in page-only mode, as a multiple of the CLI',
