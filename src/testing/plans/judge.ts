@@ -132,7 +132,8 @@ function misconfigured(evidence: Evidence): readonly Breach[] {
   if (config === null || isHandedOver || (isHandover(wish) && outcome?.kind === 'failed')) return [];
   const isRunning = outcome?.kind === 'notVerified' && outcome.reason === 'running';
   // A restarted server can hold a change up for good. Its temporary settings must then be noted for the finding.
-  const isHeldUp = isRunning && kill !== null;
+  const isCalledOff = outcome?.kind === 'notVerified' && outcome.reason === 'calledOff';
+  const isHeldUp = (isRunning || isCalledOff) && kill !== null;
   if (isHeldUp && JSON.stringify(config['metadata'] ?? {}).includes('conclave.real-settings')) return [];
   const old = streamSettings(scene);
   const planned = { ...old, ...streamChangeOf(wish) };
