@@ -2,13 +2,15 @@ import { closedSubject } from '../../domain/handovers/closed-subject';
 import { isMadeBy, takesWrites } from '../../domain/handovers/settings';
 import { err } from '../../lib/result';
 import { namesReply } from '../../wire/ops/handover';
+import { findCopy } from './repeat-settings';
 import { done, type HandoverAttempt } from './site-stream';
 import { closingToken, type HandoverContext } from './step';
 
 /** Deletes the copy of the current leg, if this handover has made it and it has never taken writes. */
-export async function deleteCopy({ from, to, record }: HandoverContext): HandoverAttempt {
+export async function deleteCopy(context: HandoverContext): HandoverAttempt {
+  const { from, to, record } = context;
   // The copy is read first, because a mirror follows an original that takes writes.
-  const [copy, original] = [await to.find(), await from.look()];
+  const [copy, original] = [await findCopy(context), await from.look()];
   if (!original.ok) return original;
   if (!copy.ok) return copy;
   if (copy.value === null) {

@@ -1,4 +1,4 @@
-/** A person can edit a stream while its handover is stopped. No step may then put a planned limit back. */
+/** The settings that each step sends. A person can edit a stream while its run is stopped, and no step may undo that. */
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
@@ -8,10 +8,11 @@ import type { HandoverStep } from '../../domain/handovers/handover';
 import { closedSettings, mirrorSettings, provisionalSettings } from '../../domain/handovers/settings';
 import { ok } from '../../lib/result';
 import { placeConsumers, resumeConsumers } from './consumer-steps';
+import { deleteCopy } from './delete-copy';
 import type { ApiRequest, HandoverSite } from './site';
 import { SiteStream } from './site-stream';
 import type { HandoverContext, Step } from './step';
-import { deleteOriginal, detachMirror, openCopy } from './stream-steps';
+import { copyByMirror, deleteOriginal, detachMirror, openCopy } from './stream-steps';
 import { reopen } from './take-back';
 
 const old = { name: 'OLD', subjects: ['s.>'], retention: 'limits', max_msgs: 10, deny_purge: true, metadata: {} };
@@ -24,11 +25,17 @@ const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), stre
 
 /** Takes one step on two streams that respond as servers do, and resolves with their settings afterwards. */
 async function take(step: Step, name: HandoverStep['name'], streams: Record<string, JsonObject>, kind = 'convert') {
+  const updated = new Set<string>();
   function respond({ tokens: [subject, verb, stream = ''], body }: ApiRequest) {
     if (subject === 'CONSUMER') return { consumers: [], missing: [], total: 0, limit: 256 };
-    if (verb === 'UPDATE') streams[stream] = JSON.parse(body) as JsonObject;
+    if (verb === 'UPDATE') {
+      streams[stream] = JSON.parse(body) as JsonObject;
+      updated.add(stream);
+    }
+    // A replicated stream has no leader until an update has started its other replica.
+    const cluster = updated.has(stream) ? { leader: 'n1' } : {};
     const state = { messages: 0, bytes: 0, first_seq: 0, last_seq: 0 };
-    return { type: 'io.nats.jetstream.api.v1.stream_info_response', config: streams[stream], state };
+    return { type: 'io.nats.jetstream.api.v1.stream_info_response', config: streams[stream], state, cluster };
   }
   const site = {
     request: (_api, request) => Promise.resolve(ok(new TextEncoder().encode(JSON.stringify(respond(request))))),
@@ -55,7 +62,14 @@ async function take(step: Step, name: HandoverStep['name'], streams: Record<stri
     tally: {},
   };
   const [from, to] = ['OLD', 'NEW'].map((stream) => new SiteStream(site, keyOf(stream), patience));
-  const context = { record, from, to, note: () => undefined, save: () => Promise.resolve(ok(null)) };
+  const context = {
+    record,
+    from,
+    to,
+    note: () => undefined,
+    report: () => undefined,
+    save: () => Promise.resolve(ok(null)),
+  };
   expect(await step(context as unknown as HandoverContext)).toEqual(ok(null));
   return streams;
 }
@@ -90,4 +104,10 @@ describe('an edit of the stream that gives', () => {
     const streams = await take(detachMirror, 'detach', { OLD: { ...old, ...edit }, NEW: mirror }, 'failOver');
     expect(streams['OLD']).toMatchObject({ ...edit, metadata: { 'conclave.subjects': 's.>' } });
   });
+});
+
+it.for([copyByMirror, deleteCopy])('a mirror whose replica is not running gets its own settings (%#)', async (step) => {
+  const leaderless = { ...mirror, ...edit, num_replicas: 2 };
+  const streams = await take(step, 'mirror', { OLD: old, NEW: leaderless });
+  expect(streams['NEW']).toEqual(leaderless);
 });

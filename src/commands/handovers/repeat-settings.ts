@@ -5,7 +5,7 @@
  */
 import { hasReached } from '../../domain/handovers/course';
 import type { SeenStream } from '../../domain/handovers/plan';
-import { finalSettings, isMadeBy, openedSettings, settingsIn } from '../../domain/handovers/settings';
+import { finalSettings, isMadeBy, openedSettings, ownSettings, settingsIn } from '../../domain/handovers/settings';
 import { done, type HandoverAttempt } from './site-stream';
 import { isByMirror, isLastLeg, settingsOfLeg, type HandoverContext } from './step';
 
@@ -18,6 +18,20 @@ export async function repeatSettings({ to, record }: HandoverContext): HandoverA
   const opened = openedSettings(found.value ?? planned, planned);
   const lacksFinal = isLastLeg(record) && hasReached(record, 'delete') && isMadeBy(record.id, opened);
   return to.update(lacksFinal ? finalSettings(opened, settingsIn(record.wanted)) : opened);
+}
+
+/**
+ * Looks for the copy of the current leg. A server that has restarted may not run its replica of a new mirror either, which
+ * leaves an R2 mirror without a leader. Such a copy is sent its own settings first.
+ */
+export async function findCopy({ to, record }: HandoverContext): HandoverAttempt<SeenStream | null> {
+  const found = await to.find();
+  const isSilent = !found.ok && found.error.kind === 'request' && found.error.failure.kind === 'silent';
+  if (!isSilent) return found;
+  const own = await to.settings();
+  if (!own.ok || own.value === null || !isMadeBy(record.id, own.value)) return found;
+  const updated = await to.update(ownSettings(own.value));
+  return updated.ok ? to.find() : updated;
 }
 
 /** Waits until the stream that has taken over is in sync on all its servers, and gives them all its settings. */

@@ -22,7 +22,7 @@ import { closeStream } from './close-stream';
 import { compare, compareFirstAgain, removeExtras } from './compare';
 import { holdConsumers, reserveConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
-import { wholeSuccessor } from './repeat-settings';
+import { findCopy, wholeSuccessor } from './repeat-settings';
 import { done, type HandoverAttempt } from './site-stream';
 import { closingToken, isByMirror, isLastLeg, settingsOfLeg, tally, type Step, type HandoverContext } from './step';
 
@@ -32,7 +32,7 @@ const maxRounds = 8;
 
 export const copyByMirror: Step = async (context) => {
   const { from, to, record } = context;
-  const found = await to.find();
+  const found = await findCopy(context);
   if (!found.ok) return found;
   if (found.value !== null && !isMadeBy(record.id, found.value.settings)) return err({ kind: 'nameTaken' });
   if (found.value === null) {
