@@ -5,6 +5,7 @@ import {
   type ArrivalReading,
 } from '../../domain/actions/arrival/arrival';
 import type { Baseline } from '../../domain/actions/arrival/baseline';
+import { mayHaveStartedAgain } from '../../domain/actions/arrival/emptied-memory';
 import { lossOfShortfall } from '../../domain/actions/arrival/shortfall-loss';
 import type { StreamKey } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
@@ -19,7 +20,7 @@ const responseTime: DurationMs = 30_000;
 const firstPause: DurationMs = 50;
 const longestPause: DurationMs = 1000;
 
-/** `missing` has been reported as a loss. `unknown`: a replica or a consumer could not be read. */
+/** `missing` has been reported as a loss. `unknown`: a replica or a consumer could not be read, or a restart may hide a loss. */
 export type DataVerdict = 'whole' | 'missing' | 'unknown';
 
 interface Doubt {
@@ -62,6 +63,8 @@ export async function compareData(
       doubts.delete(key);
       if ('messages' in arrival) losses.report(lossOfShortfall(baseline, arrival, now));
       verdicts.push('messages' in arrival ? 'missing' : arrival.kind);
+      const model = deps.model();
+      if (model && later && mayHaveStartedAgain(model, baseline, later.stream)) verdicts.push('unknown');
     }
     if (doubts.size > 0) await sleep(clock, pause);
   }

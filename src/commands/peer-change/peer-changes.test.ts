@@ -57,6 +57,23 @@ describe('after a move', () => {
     expect(outcome.ok && outcome.value.kind === 'verified' && outcome.value.tookMs).toBeGreaterThan(40_000);
   });
 
+  it.for([
+    { storage: 'memory', outcome: { kind: 'notVerified', reason: 'dataUnread' } },
+    { storage: 'file', outcome: { kind: 'verified' } },
+  ])('an empty stream in $storage whose servers have restarted is $outcome.kind', async ({ storage, outcome }) => {
+    const { stream, cluster, answerWith, plan, run, clock } = await session({
+      config: { storage },
+      lastSeq: 0,
+      consumedSeq: 0,
+    });
+    answerWith(accepted, () => Object.assign(stream, { copies: ['n1', 'n2', 'n3', 'n4'], replicas: 3 }));
+    const planned = await plan(move);
+    for (const name of ['n1', 'n2'])
+      clock.after(5000, () => Object.assign(nodeOf(cluster, name), { id: `NAGAIN${name}`, started: clock.now() }));
+    clock.after(15_000, () => Object.assign(stream, { copies: ['n1', 'n2', 'n4'] }));
+    expect(await run(planned)).toMatchObject({ value: outcome });
+  });
+
   it('a copy that outlasts its action is compared when it ends', async () => {
     const { stream, answerWith, plan, run, losses, clock } = await session();
     answerWith(accepted, () => Object.assign(stream, { copies: ['n1', 'n2', 'n3', 'n4'], replicas: 3 }));

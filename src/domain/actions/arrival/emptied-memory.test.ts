@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest';
+import { aCluster, at } from '../../../testing/builders';
+import { modelOf, streamIn } from '../../../testing/replay';
+import { serverMs } from '../../base/time';
+import type { StreamWithState } from '../../cluster/losses/compare';
+import { mayHaveStartedAgain } from './emptied-memory';
+
+it.for([
+  { storage: 'memory', on: ['n1'], restarted: ['n1'], firstTime: 900, expected: true },
+  { storage: 'memory', on: ['n1'], restarted: ['n1'], firstTime: null, expected: true },
+  { storage: 'memory', on: ['n1'], restarted: ['n1'], firstTime: 500, expected: false },
+  { storage: 'memory', on: ['n1'], restarted: ['n2'], firstTime: 900, expected: false },
+  { storage: 'file', on: ['n1'], restarted: ['n1'], firstTime: 900, expected: false },
+  { storage: 'memory', on: ['n1', 'n2', 'n3'], restarted: ['n1'], firstTime: 900, expected: false },
+  { storage: 'memory', on: ['n1', 'n2', 'n3'], restarted: ['n1', 'n2'], firstTime: 900, expected: true },
+] as const)(
+  'in $storage on $on, after a restart of $restarted and with a first message of $firstTime: $expected',
+  ({ storage, on, restarted, firstTime, expected }) => {
+    const cluster = aCluster().withServers('n1', 'n2', 'n3').withStream('S', on, { config: true });
+    const row = streamIn(modelOf(cluster.poll(0), 200), 'S') as StreamWithState;
+    const old = { ...row, config: { ...row.config!, storage }, state: { ...row.state, lastTime: serverMs(500) } };
+    const state = { ...row.state, firstTime: firstTime && serverMs(firstTime), messages: firstTime === null ? 0 : 5 };
+    const model = modelOf(restarted.reduce((all, name) => all.restart(name, 4000), cluster).poll(9000), 9200);
+    expect(mayHaveStartedAgain(model, { stream: old, consumers: [], at: at(200) }, { ...old, state })).toBe(expected);
+  },
+);
