@@ -48,7 +48,9 @@ for (const [what, move] of [
     const work = mainThreadFrames(await browser.stopTracing());
     clearInterval(busy);
     const late = frames.filter((ms) => ms > maxFrameInterval).length;
-    report(`placement matrix: frame interval while ${what}, ${streams} streams`, 'ms', frames, { p99: maxFrameInterval });
+    report(`placement matrix: frame interval while ${what}, ${streams} streams`, 'ms', frames, {
+      p99: maxFrameInterval,
+    });
     report(`placement matrix: frame time while ${what}, ${streams} streams`, 'ms', work, forWork({ p95: 16 }));
     console.log(`${late} of ${frames.length} frames were late: ${((100 * late) / frames.length).toFixed(2)} %`);
   });
