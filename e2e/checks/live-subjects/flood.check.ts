@@ -137,13 +137,15 @@ test('a tenant with as many flooded watches as its budget allows', async () => {
 
   const subjects = new Set<string>();
   const follow = async ({ tenant, job }: (typeof jobs)[number]) => {
-    for (let after = 0, listed = 0; ;) {
+    for (let after = 0, listed = 0, newest = 0; ;) {
       const update = await query<JobUpdate>(tenant, 'readJob', { job, after });
       const { received, dropped, withheld, isOverrun, messages } = update.report as SubjectWatchReport;
       expect(Buffer.concat(tenant.received.splice(0)).includes(serviceMark)).toBe(false);
       tenant.messages.length = 0;
       for (const { subject } of messages) subjects.add(subject.split('.')[0]!);
-      [after, listed] = [update.revision, listed + messages.length];
+      // The last report of a job can repeat the messages of the one before.
+      listed += messages.filter(({ number }) => number > newest).length;
+      [after, newest] = [update.revision, messages.at(-1)?.number ?? newest];
       if (update.end === null && received - withheld < published) continue;
       expect(listed + dropped + withheld).toBe(received);
       // Together they may be more than the service can count. A watch then ends, and says so.
