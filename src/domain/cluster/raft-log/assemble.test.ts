@@ -128,6 +128,11 @@ describe('the source of positions', () => {
     expect(logOf(mixed.poll(0), 100).source).toEqual({ kind: 'jsz', why: 'tooOld' });
   });
 
+  it('blames no version while no server is known to respond', () => {
+    const lost = { kind: 'link', at: at(200), link: 'reconnecting' } as const;
+    expect(logOf([...healthy.poll(0), lost], 300).source).toEqual({ kind: 'jsz', why: 'notAnswered' });
+  });
+
   it('is JSZ for an R1 stream, which has no group', () => {
     const single = aCluster().withServers('n1', 'n2').withStream('S', ['n1']);
     const log = logOf(single.poll(0), 100);

@@ -4,7 +4,7 @@ import { localMs } from '../../base/time';
 import type { ClusterFacts } from '../facts/facts';
 import type { ClusterModel, ReplicaModel, StreamModel } from '../model/cluster-model';
 import type { RaftLog, RaftLogLane, RaftLogSource } from './raft-log';
-import { supportsRaftz } from './raftz-support';
+import { predatesRaftz, supportsRaftz } from './raftz-support';
 import { entriesBehind, messagesBehind, writeRate, type FollowerReports, type LeaderReports } from './replica-lag';
 import { raftPosition, raftReport, storeReport } from './replica-reports';
 
@@ -80,7 +80,7 @@ function sourceOf(
 ): RaftLogSource {
   if (lanes.some(({ raft, presence }) => raft !== null && presence.kind === 'answering')) return { kind: 'raftz' };
   // Servers before 2.10 do not report group names, so check the version first.
-  if (!supportsRaftz(model)) return { kind: 'jsz', why: 'tooOld' };
+  if (!supportsRaftz(model)) return { kind: 'jsz', why: predatesRaftz(model) ? 'tooOld' : 'notAnswered' };
   if (stream.group.name === null) return { kind: 'jsz', why: 'noGroup' };
   const asked = facts.rounds.get('raft')?.[0];
   const recently = asked && model.now - asked.endedAt <= 10_000;

@@ -9,3 +9,10 @@ export function supportsRaftz({ servers }: Pick<ClusterModel, 'servers'>): boole
   const responding = [...servers.values()].filter(({ presence }) => presence.kind === 'answering');
   return responding.length > 0 && responding.every(({ version }) => isAtLeast(version, raftzSince));
 }
+
+/** Whether a responding server is known to be too old. If none responds, or a version is unknown, neither this nor {@link supportsRaftz} holds. */
+export function predatesRaftz({ servers }: Pick<ClusterModel, 'servers'>): boolean {
+  return [...servers.values()].some(
+    ({ presence, version }) => presence.kind === 'answering' && version !== null && !isAtLeast(version, raftzSince),
+  );
+}
