@@ -4,7 +4,7 @@ import { readerPrefix } from '../../domain/cluster/verification/readers';
 import { randomId } from '../../lib/random-id';
 import { err, ok } from '../../lib/result';
 import { placedConsumerReply, type PlacedConsumer } from '../../wire/ops/verification';
-import { failureOf, refusalOf } from '../account/api-request';
+import { failureOf, isRefusal, refusalOf } from '../account/api-request';
 import { hindranceOf, type ReadContext, type Tried } from './reader';
 
 /** After this long without a pull, the server deletes the consumer by itself (ms). */
@@ -34,8 +34,9 @@ export async function withConsumerOn<Value>(
     // Short, because every delivery carries it.
     const name = readerPrefix + randomId().slice(0, 6);
     const placed = await create(context, name, wanted);
-    const isWanted = placed.ok && (wanted.server === null || placed.value.server === wanted.server);
-    const used = isWanted ? await use(name, placed.value.maxBatch) : null;
+    const consumer = placed.ok ? placed.value : null;
+    const isWanted = consumer !== null && (wanted.server === null || consumer.server === wanted.server);
+    const used = isWanted ? await use(name, consumer.maxBatch) : null;
     // Also after a failure: a request without a response may have created it.
     const deleted = await send(context, 'DELETE', name, '');
     if (!placed.ok) return placed;
@@ -45,7 +46,12 @@ export async function withConsumerOn<Value>(
   return err({ kind: 'unread', servers: wanted.server === null ? [] : [wanted.server] });
 }
 
-async function create(context: ReadContext, name: string, { from, maxInactivity }: Wanted): Tried<PlacedConsumer> {
+/** `null`: the server that was chosen does not run its replica, which says nothing about consumers on the others. */
+async function create(
+  context: ReadContext,
+  name: string,
+  { from, maxInactivity }: Wanted,
+): Tried<PlacedConsumer | null> {
   const config = {
     name,
     description: 'Conclave is verifying the replicas of this stream',
@@ -60,7 +66,9 @@ async function create(context: ReadContext, name: string, { from, maxInactivity 
   if (!sent.ok) return sent;
   const reply = placedConsumerReply.read(sent.value);
   if (reply.ok) return reply;
-  const why = hindranceOf(refusalOf(reply.error));
+  const refusal = refusalOf(reply.error);
+  if (isRefusal(refusal, 'streamNotFound')) return ok(null);
+  const why = hindranceOf(refusal);
   return err(why.kind === 'refused' ? { ...why, kind: 'consumerRefused' } : why);
 }
 
