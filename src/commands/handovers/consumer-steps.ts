@@ -14,19 +14,13 @@ import {
   type KeptConsumer,
   type SeenConsumer,
 } from '../../domain/handovers/consumers';
-import {
-  finalSettings,
-  openedSettings,
-  ownSettings,
-  settingsIn,
-  textsIn,
-  without,
-} from '../../domain/handovers/settings';
+import { ownSettings, settingsIn, textsIn, without } from '../../domain/handovers/settings';
 import { ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
+import { endsWithInterest, giveFinalSettings } from './final-settings';
 import { repeatSettings } from './repeat-settings';
 import { done, forEach, type HandoverAttempt, type SiteStream } from './site-stream';
-import { settingsOfLeg, tally, type Step, type HandoverContext } from './step';
+import { tally, type Step, type HandoverContext } from './step';
 
 /** For how long applications may acknowledge what they have already been given (ms). */
 const ackTime: DurationMs = 10_000;
@@ -143,19 +137,12 @@ function removeAcknowledged({ to, record }: HandoverContext, consumer: JsonObjec
   return forEach(wasQueue ? [] : filtersOf(consumer), (filter) => to.purge(filter, floor + 1));
 }
 
-/** Gives the stream its final settings, and lets its consumers go on. */
+/** Gives the stream its final settings, unless those have to wait, and lets its consumers go on. */
 export const resumeConsumers: Step = async (context) => {
-  const updated = context.record.kind === 'convert' ? await giveFinalSettings(context) : done;
+  const { record } = context;
+  const updated = record.kind === 'convert' && !endsWithInterest(record) ? await giveFinalSettings(context) : done;
   return updated.ok ? releaseConsumers(context.to, carriedBy(context)) : updated;
 };
-
-async function giveFinalSettings({ to, record }: HandoverContext): HandoverAttempt {
-  const copy = await to.look();
-  if (!copy.ok) return copy;
-  // The leader may be a replica that has missed the switch.
-  const opened = openedSettings(copy.value.settings, settingsOfLeg(record).to);
-  return to.update(finalSettings(opened, settingsIn(record.wanted)));
-}
 
 /** Ends the handover's pause. A consumer that a person had paused stays so, for as long as that was meant to last. */
 export function releaseConsumers(stream: SiteStream, consumers: readonly KeptConsumer[]): HandoverAttempt {

@@ -40,7 +40,8 @@ async function take(step: Step, name: HandoverStep['name'], streams: Record<stri
   const site = {
     request: (_api, request) => Promise.resolve(ok(new TextEncoder().encode(JSON.stringify(respond(request))))),
     publish: () => Promise.resolve({ ok: false, error: { kind: 'silent' } }),
-  } as Pick<HandoverSite, 'request' | 'publish'> as HandoverSite;
+    shortReplicas: () => Promise.resolve([]),
+  } as Pick<HandoverSite, 'request' | 'publish' | 'shortReplicas'> as HandoverSite;
   const clock = {
     now: () => localMs(0),
     after: (_ms: number, then: () => void) => (queueMicrotask(then), () => undefined),
@@ -79,7 +80,8 @@ describe('an edit of the stream that takes over', () => {
     { name: 'open', step: openCopy, before: mirror, after: provisional },
     { name: 'place', step: placeConsumers, before: provisional, after: provisional },
     { name: 'place', step: placeConsumers, before: mirror, after: provisional },
-    { name: 'resume', step: resumeConsumers, before: provisional, after: { ...wanted, deny_delete: false } },
+    { name: 'resume', step: resumeConsumers, before: provisional, after: provisional },
+    { name: 'delete', step: deleteOriginal, before: provisional, after: { ...wanted, deny_delete: false } },
     { name: 'delete', step: deleteOriginal, before: wanted, after: wanted },
     { name: 'delete', step: deleteOriginal, before: mirror, after: { ...wanted, deny_delete: false } },
   ] as const)('outlasts the step $name (%#)', async ({ name, step, before, after }) => {

@@ -6,6 +6,7 @@
 import { hasReached } from '../../domain/handovers/course';
 import type { SeenStream } from '../../domain/handovers/plan';
 import { finalSettings, isMadeBy, openedSettings, ownSettings, settingsIn } from '../../domain/handovers/settings';
+import { endsWithInterest } from './final-settings';
 import { done, type HandoverAttempt } from './site-stream';
 import { isByMirror, isLastLeg, settingsOfLeg, type HandoverContext } from './step';
 
@@ -16,7 +17,8 @@ export async function repeatSettings({ to, record }: HandoverContext): HandoverA
   if (!found.ok) return found;
   const planned = settingsOfLeg(record).to;
   const opened = openedSettings(found.value ?? planned, planned);
-  const lacksFinal = isLastLeg(record) && hasReached(record, 'delete') && isMadeBy(record.id, opened);
+  const isFinalDue = isLastLeg(record) && hasReached(record, 'delete') && !endsWithInterest(record);
+  const lacksFinal = isFinalDue && isMadeBy(record.id, opened);
   return to.update(lacksFinal ? finalSettings(opened, settingsIn(record.wanted)) : opened);
 }
 
@@ -24,22 +26,28 @@ export async function repeatSettings({ to, record }: HandoverContext): HandoverA
  * Looks for the copy of the current leg. A server that has restarted may not run its replica of a new mirror either, which
  * leaves an R2 mirror without a leader. Such a copy is sent its own settings first.
  */
-export async function findCopy({ to, record }: HandoverContext): HandoverAttempt<SeenStream | null> {
+export async function findCopy(context: HandoverContext): HandoverAttempt<SeenStream | null> {
+  const { to } = context;
   const found = await to.find();
   const isSilent = !found.ok && found.error.kind === 'request' && found.error.failure.kind === 'silent';
-  if (!isSilent) return found;
-  const own = await to.settings();
-  if (!own.ok || own.value === null || !isMadeBy(record.id, own.value)) return found;
-  const updated = await to.update(ownSettings(own.value));
-  return updated.ok ? to.find() : updated;
+  return isSilent && (await startReplicas(context)) ? to.find() : found;
 }
 
-/** Waits until the stream that has taken over is in sync on all its servers, and gives them all its settings. */
+/** Sends the copy its own settings, which starts a replica that a server does not run. Resolves with whether they were taken. */
+export async function startReplicas({ to, record }: HandoverContext): Promise<boolean> {
+  const own = await to.settings();
+  if (!own.ok || own.value === null || !isMadeBy(record.id, own.value)) return false;
+  return (await to.update(ownSettings(own.value))).ok;
+}
+
+/** Waits until the stream that has taken over is in sync on all its servers, and they all have its settings and messages. */
 export async function wholeSuccessor(context: HandoverContext): HandoverAttempt<SeenStream> {
   // The next request shows whether this has helped.
   await repeatSettings(context);
   const settled = await context.to.settled();
+  if (!settled.ok) return settled;
   // A server that was down until now has missed the update.
-  const repeated = settled.ok ? await repeatSettings(context) : settled;
-  return repeated.ok ? settled : repeated;
+  const repeated = await repeatSettings(context);
+  const refilled = repeated.ok ? await context.to.refilled(settled.value, context.record.startedAt) : repeated;
+  return refilled.ok ? settled : refilled;
 }

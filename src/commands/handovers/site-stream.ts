@@ -1,7 +1,7 @@
 import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { Clock } from '../../domain/base/clock';
 import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
-import type { DurationMs } from '../../domain/base/time';
+import type { DurationMs, LocalMs } from '../../domain/base/time';
 import { jsonText } from '../../domain/config/schema/json-text';
 import type { Json, JsonObject } from '../../domain/config/schema/write';
 import type { SeenConsumer } from '../../domain/handovers/consumers';
@@ -170,6 +170,20 @@ export class SiteStream {
 
   settled(): HandoverAttempt<SeenStream> {
     return this.until(({ isSettled }) => isSettled, { kind: 'replicasBehind' });
+  }
+
+  /** Waits until each server that has restarted since that time holds all the messages that the stream's others hold. */
+  async refilled({ servers }: SeenStream, since: LocalMs): HandoverAttempt {
+    const { clock, signal, ms } = this.patience;
+    const until = clock.now() + ms;
+    while (!signal.aborted) {
+      const short = await this.site.shortReplicas({ stream: this.key, servers, since });
+      if (short?.length === 0) return done;
+      const server = short?.[0];
+      if (clock.now() >= until) return err(server ? { kind: 'replicaShort', server } : { kind: 'replicasBehind' });
+      await sleep(clock, 1000, signal);
+    }
+    return failedRequest({ kind: 'aborted' });
   }
 
   async #patiently<Value>(send: () => Queried<Value>): HandoverAttempt<Value> {

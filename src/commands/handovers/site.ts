@@ -1,6 +1,6 @@
 import type { AuditedOperation } from '../../domain/actions/audit/operation';
 import { approximate, type Count, type Limit } from '../../domain/base/count';
-import type { AccountId } from '../../domain/base/ids';
+import type { AccountId, ServerName } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { lowestVersion, parseVersion } from '../../domain/base/version';
 import type { DestinationAccount } from '../../domain/handovers/handover';
@@ -16,6 +16,7 @@ import { actingFor } from '../audited';
 import type { PipelineDeps } from '../deps';
 import type { DigestedMessage, Tried } from '../verification/reader';
 import { readDigests, type DigestRequest } from './read-digests';
+import { readShortReplicas, type ReplicaCheck } from './short-replicas';
 
 export interface ApiRequest {
   readonly tokens: readonly string[];
@@ -38,6 +39,7 @@ export interface HandoverSite {
   /** Publishes once, and resolves with the reply. */
   readonly publish: (account: AccountId, message: SiteMessage, deadline: DurationMs) => Queried<Uint8Array>;
   readonly digests: (request: DigestRequest) => Tried<readonly DigestedMessage[]>;
+  readonly shortReplicas: (check: ReplicaCheck) => Promise<readonly ServerName[] | null>;
   readonly facts: (api: ApiAddress) => Promise<DomainFacts>;
   readonly destinations: () => Promise<readonly Omit<DestinationAccount, 'cluster'>[]>;
   /** Notes in this cluster's audit log what a handover in another does here. `false`: the log does not take it. */
@@ -70,6 +72,7 @@ export function siteOf(deps: PipelineDeps): HandoverSite {
       return answer.ok ? answer : err(clientFailure(answer.error));
     },
     digests: (request) => readDigests(deps, request),
+    shortReplicas: (check) => readShortReplicas(deps, check),
     facts: (api) => Promise.resolve(factsOf(deps, api)),
     destinations: () => Promise.resolve(destinationsOf(deps)),
     async audit(person, operation) {

@@ -22,7 +22,8 @@ import { closeStream } from './close-stream';
 import { compare, compareFirstAgain, removeExtras } from './compare';
 import { holdConsumers, reserveConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
-import { findCopy, wholeSuccessor } from './repeat-settings';
+import { endsWithInterest, giveFinalSettings } from './final-settings';
+import { findCopy, startReplicas, wholeSuccessor } from './repeat-settings';
 import { done, type HandoverAttempt } from './site-stream';
 import { closingToken, isByMirror, isLastLeg, settingsOfLeg, tally, type Step, type HandoverContext } from './step';
 
@@ -83,7 +84,10 @@ export const verifyCopy: Step = async (context) => {
   const [settled, original] = [await context.to.settled(), await context.from.look()];
   if (!settled.ok) return settled;
   if (!original.ok) return original;
-  const compared = await compareRest(context, original.value, true);
+  let compared = await compareRest(context, original.value, true);
+  // The leader also reports a replica as current that its server does not run.
+  if (!compared.ok && compared.error.kind === 'unread' && (await startReplicas(context)))
+    compared = await compareRest(context, original.value, true);
   return compared.ok ? done : compared;
 };
 
@@ -185,6 +189,7 @@ export const deleteOriginal: Step = async (context) => {
     const deleted = unchanged.ok ? await from.delete() : unchanged;
     if (!deleted.ok) return deleted;
   }
-  context.note(freshLeg);
-  return done;
+  const finished = endsWithInterest(record) ? await giveFinalSettings(context) : done;
+  if (finished.ok) context.note(freshLeg);
+  return finished;
 };

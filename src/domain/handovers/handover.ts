@@ -107,6 +107,7 @@ export const simpleTroubles = [
 export type HandoverTrouble =
   | { readonly kind: (typeof simpleTroubles)[number] }
   | { readonly kind: 'differs'; readonly sequence: number }
+  | { readonly kind: 'replicaShort'; readonly server: string }
   | { readonly kind: 'request'; readonly failure: AccountQueryFailure };
 
 export const handoverStates = [

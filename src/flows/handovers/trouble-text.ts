@@ -6,6 +6,7 @@ import { describeQueryFailure } from '../account/failure-text';
 export function describeTrouble(t: Translate, trouble: StartRefusal | OpError): string {
   if (!('kind' in trouble)) return describeQueryFailure(t, trouble);
   if (trouble.kind === 'request') return describeQueryFailure(t, trouble.failure);
-  if (trouble.kind === 'differs') return t('handovers:troubles.differs', { sequence: String(trouble.sequence) });
-  return t(`handovers:troubles.${trouble.kind}`);
+  if (trouble.kind === 'differs') return t('handover-troubles:differs', { sequence: String(trouble.sequence) });
+  if (trouble.kind === 'replicaShort') return t('handover-troubles:replicaShort', { server: trouble.server });
+  return t(`handover-troubles:${trouble.kind}`);
 }

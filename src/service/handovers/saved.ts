@@ -29,6 +29,7 @@ const record: v.GenericSchema<unknown, HandoverRecord> = v.object({
     v.variant('kind', [
       v.object({ kind: v.picklist(simpleTroubles) }),
       v.object({ kind: v.literal('differs'), sequence: number }),
+      v.object({ kind: v.literal('replicaShort'), server: v.string() }),
       v.object({ kind: v.literal('request'), failure }),
     ]),
   ),

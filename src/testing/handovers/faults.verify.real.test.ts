@@ -5,14 +5,14 @@ import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import { conversionSteps } from '../../domain/handovers/course';
 import { Launcher } from '../findings/launcher';
-import { buildGoWorker, connectNatsJs } from '../resend/applications';
+import { buildGoWorker } from '../resend/applications';
 import { temporaryFolder } from '../state-folder';
-import { Conversion, keyOf, type ConversionCase } from './conversion';
+import { Conversion, type ConversionCase } from './conversion';
+import { killServiceAt, resumed, startWatchedLab, three } from './interruptions';
 import { startLab, type HandoverLab } from './lab';
 import { useSmallDisks } from './small-disks';
 import { ask, readAll } from './traffic';
 
-const three = { names: ['n1', 'n2', 'n3'] };
 const ways = {
   'a mirror': { one: { to: { storage: 'memory' } }, steps: conversionSteps('mirror', 2) },
   'a snapshot': { one: { to: { login: 'orders' } }, steps: conversionSteps('snapshot', 1) },
@@ -32,56 +32,24 @@ beforeAll(buildGoWorker, 600_000);
 describe('under traffic', { timeout: 300_000 }, () => {
   let lab: HandoverLab;
   beforeAll(async () => {
-    lab = await startLab(newestLine, { home: three });
-    // The first handover creates the file that the others are watched in.
-    const client = await connectNatsJs(lab.clusters.home, 'n1');
-    await ask(client, 'STREAM.CREATE.FIRST', { name: 'FIRST' }).finally(() => client.close());
-    const to = { cluster: null, stream: keyOf('SECOND') };
-    const { id } = await lab.start({
-      kind: 'convert',
-      stream: keyOf('FIRST'),
-      to,
-      storage: 'file',
-      retention: 'limits',
-      replicas: 1,
-    });
-    expect(await lab.rest(id)).toMatchObject({ state: 'done' });
+    lab = await startWatchedLab(newestLine);
   });
   afterAll(() => lab.dispose());
-
-  async function resumed(id: string) {
-    const first = await lab.rest(id);
-    if (first.state === 'done') return first;
-    await lab.control(id, 'resume');
-    return lab.rest(id);
-  }
-
-  /** The service is killed as soon as it has saved the step. It may have got further by then, or have finished. */
-  async function killServiceAt(step: number, conversion: Conversion, meanwhile?: () => Promise<unknown>) {
-    const plan = await lab.readyPlan(conversion.choices);
-    const killed = lab.atStep(step, () => lab.service.stop('SIGKILL'));
-    void lab.confirm(conversion.choices, plan);
-    await killed;
-    const [saved] = lab.saved();
-    await meanwhile?.();
-    await lab.startAgain();
-    return { plan, saved: saved!, hasEnded: saved === undefined };
-  }
 
   it.for(atEachStep('a mirror', 'a snapshot', 'two snapshots'))(
     'by $way, it goes on after the service is killed at step $step, $name',
     async ({ step, one }, { skip }) => {
       const conversion = await new Conversion(lab, one).prepare();
-      const { plan, saved, hasEnded } = await killServiceAt(step, conversion);
+      const { plan, saved, hasEnded } = await killServiceAt(lab, step, conversion);
       skip(hasEnded, 'The handover had ended before the kill.');
       console.log(`Killed at step ${saved.step}, for step ${step}.`);
-      await conversion.judge(await resumed(saved.id), plan);
+      await conversion.judge(await resumed(lab, saved.id), plan);
     },
   );
 
   it('is taken back after the service was killed while it copied', async () => {
     const conversion = await new Conversion(lab, ways['a mirror'].one).prepare();
-    const { plan, saved } = await killServiceAt(0, conversion);
+    const { plan, saved } = await killServiceAt(lab, 0, conversion);
     expect(await lab.rest(saved.id)).toMatchObject({ state: 'interrupted' });
     await lab.control(saved.id, 'takeBack');
     await conversion.judge(await lab.rest(saved.id), plan);
@@ -123,18 +91,21 @@ describe('under traffic', { timeout: 300_000 }, () => {
 
   it('does not bring back a message that is deleted after it was mirrored', async () => {
     const conversion = await new Conversion(lab, ways['a mirror'].one).prepare();
-    const { plan, saved } = await killServiceAt(1, conversion);
+    const { plan, saved } = await killServiceAt(lab, 1, conversion);
     const client = await conversion.traffic.connect(conversion.old);
     for (const seq of [2, 3, 100]) await conversion.delete(client, seq);
-    await conversion.judge(await resumed(saved.id), plan);
+    await conversion.judge(await resumed(lab, saved.id), plan);
   });
 
   it('stops, and deletes nothing, if the copy lacks a message', async () => {
     const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
-    const { plan, saved } = await killServiceAt(1, conversion);
+    const { plan, saved } = await killServiceAt(lab, 1, conversion);
     const client = await conversion.traffic.connect(conversion.old);
     await ask(client, `STREAM.MSG.DELETE.${conversion.next.stream}`, { seq: 100 });
-    expect(await resumed(saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'differs', sequence: 100 } });
+    expect(await resumed(lab, saved.id)).toMatchObject({
+      state: 'stopped',
+      trouble: { kind: 'differs', sequence: 100 },
+    });
     await lab.control(saved.id, 'takeBack');
     await conversion.judge(await lab.rest(saved.id), plan);
   });
@@ -173,20 +144,22 @@ describe('under traffic', { timeout: 300_000 }, () => {
 
   it('keeps a limit that a person has raised while it was stopped', async () => {
     const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
-    const { plan, saved } = await killServiceAt(1, conversion, () => conversion.editCopy({ max_bytes: 50_000_000 }));
-    await conversion.judge(await resumed(saved.id), plan);
+    const { plan, saved } = await killServiceAt(lab, 1, conversion, () =>
+      conversion.editCopy({ max_bytes: 50_000_000 }),
+    );
+    await conversion.judge(await resumed(lab, saved.id), plan);
   });
 
   it('leaves no mirror on a server that was down during the switch', async () => {
     const { home } = lab.clusters;
     const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
-    const { plan, saved } = await killServiceAt(2, conversion, () => home.kill('n2'));
+    const { plan, saved } = await killServiceAt(lab, 2, conversion, () => home.kill('n2'));
     await waitFor(() => lab.saved()[0]!.steps[lab.saved()[0]!.step]?.name === 'delete', {
       what: 'the last step',
       timeoutMs: 120_000,
     });
     await home.start('n2');
-    const ended = await resumed(saved.id);
+    const ended = await resumed(lab, saved.id);
     const onRestarted = async () => JSON.stringify(await home.monitor('n2', '/jsz?streams=true&config=true'));
     await expect.poll(onRestarted).not.toContain(`"mirror":{"name":"${conversion.name}"`);
     expect(await onRestarted()).toContain(conversion.next.stream);
@@ -216,7 +189,7 @@ describe('under traffic', { timeout: 300_000 }, () => {
     });
     const { id, plan } = await lab.start(conversion.choices);
     await killed;
-    await conversion.judge(await resumed(id), plan, true);
+    await conversion.judge(await resumed(lab, id), plan, true);
   });
 });
 

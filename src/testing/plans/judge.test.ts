@@ -378,6 +378,20 @@ describe('handovers', () => {
     expect(broken(convert, { ...story, kill, left: range(1, 10) })).toEqual(['verifiedAfterLoss']);
   });
 
+  it.for([
+    { to: { retention: 'interest' }, short: { messages: 1, firstSeq: 10 } },
+    { to: { storage: 'memory' }, short: { messages: 0, firstSeq: 0, lastSeq: 0 } },
+  ] as const)('must stop if a restart has left a replica short: $to', ({ to, short }) => {
+    const wish: Wish = { ...convert, change: { ...change, ...to } };
+    const story = {
+      kill: { servers: ['n2'], at: 1100, backAt: 1200 },
+      replicas: [{}, { server: 'n2', ...short }],
+      config: wish.change,
+    };
+    expect(broken(wish, story)).toEqual(['verifiedAfterLoss']);
+    expect(broken(wish, { ...story, outcome: { kind: 'failed', code: null, description: 'stopped' } })).toEqual([]);
+  });
+
   it('lets a consumer start again at its ack floor only if the plan says so', () => {
     expect(broken(convert, at(1), fates)).toEqual(['verifiedAfterLoss']);
     expect(broken(convert, { ...at(1), ...named }, fates)).toEqual([]);

@@ -81,7 +81,8 @@ function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   const named = isAtRisk ? risk : isOfKilled ? mayThinReplica.find((cause) => cause !== 'newReplica') : undefined;
   const excuse = reasonOfKill(evidence, loss) ?? (named === undefined ? null : `the plan named ${named}`);
   if (excuse === null) return { rule: isVerified ? 'verifiedAfterLoss' : 'unnamedLoss', text: loss.text };
-  const vouches = isVerified && changesPeers(scene.wish) && isKillDuring && couldBeSeen(evidence, loss);
+  const isChecked = changesPeers(scene.wish) || (loss.kind === 'replica' && deletesOriginal(scene.wish));
+  const vouches = isVerified && isChecked && isKillDuring && couldBeSeen(evidence, loss);
   return vouches ? { rule: 'verifiedAfterLoss', text: `${loss.text}; ${excuse}` } : excuse;
 }
 
@@ -107,6 +108,10 @@ function couldBeSeen({ kill, times, after, version }: Evidence, loss: FoundLoss)
 function changesPeers(wish: Wish): boolean {
   if (wish.kind === 'streamUpdate') return wish.setting === 'replicas' || wish.setting === 'placement';
   return wish.kind === 'streamMove' || wish.kind === 'streamScale' || wish.kind === 'streamPeerRemove';
+}
+
+function deletesOriginal({ kind }: Wish): boolean {
+  return kind === 'streamConvert' || kind === 'originComeBack';
 }
 
 /** The bounds are of the messages stored at the plan. One that only later traffic or time removed may be counted or not. */

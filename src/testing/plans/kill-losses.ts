@@ -18,7 +18,7 @@ export function reasonOfKill(evidence: Evidence, { kind, consumer, server, lastS
     return 'a restarted replica of an interest stream did not know its consumers';
   if (kind === 'replica' && isOnKilled && hasForgottenOneOfThree(evidence))
     return 'a server of 2.11 forgot its replica of an updated R3 stream';
-  if (kind === 'replica' && isOnKilled && own?.lastSeq === 0 && scene.storage === 'memory')
+  if (kind === 'replica' && isOnKilled && own?.lastSeq === 0 && isInMemory(scene, null))
     return 'a restarted replica in memory was not filled again';
   // Until its consumers have caught up too, such a replica counts acknowledged messages against the stream's limit.
   const limit = Number(after.config?.['max_msgs'] ?? -1);
@@ -70,6 +70,7 @@ function isWorkedWithShortAckWait({ wish, traffic, readers }: PlanCase): boolean
 }
 
 function widensInterest(wish: Wish): boolean {
+  if (isHandover(wish)) return true;
   return wish.kind === 'consumerCreate' || (wish.kind === 'consumerUpdate' && wish.setting.startsWith('filter'));
 }
 

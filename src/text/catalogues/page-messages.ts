@@ -27,6 +27,7 @@ import findingsReplicas from './en/findings-replicas';
 import findingsServers from './en/findings-servers';
 import findingsWork from './en/findings-work';
 import guard from './en/guard';
+import handoverTroubles from './en/handover-troubles';
 import handovers from './en/handovers';
 import incidents from './en/incidents';
 import lag from './en/lag';
@@ -84,6 +85,7 @@ export const pageMessages = {
   'findings-servers': findingsServers,
   'findings-work': findingsWork,
   guard,
+  'handover-troubles': handoverTroubles,
   handovers,
   incidents,
   lag,

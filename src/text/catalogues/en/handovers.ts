@@ -274,28 +274,4 @@ export default {
     inBoth: 'Messages that both streams had stored: {{amount}}',
     superseded: 'Messages that were left out, because their subject has a newer one: {{amount}}',
   },
-  troubles: {
-    planChanged: 'Not started: the stream or its consumers have changed. Read the new plan, and confirm again.',
-    notSaved:
-      'The service cannot write to its state folder, so it could not continue after a restart. Repair its disk.',
-    edited: 'The stream’s settings were changed after the plan was made. Cancel this run, and start again.',
-    streamGone: 'One of the two streams no longer exists, or has lost messages.',
-    nameTaken: 'Another client has created a stream under the name that is needed. Conclave leaves that stream alone.',
-    stalled:
-      'The mirror has copied nothing for 30 s. Check its link to the origin, and the room on its servers and in its account.',
-    replicasBehind: 'A replica is missing or behind. Resume when all servers are back.',
-    consumersSilent: 'A consumer has no leader that responds, so its position is unknown.',
-    lastDeleted:
-      'The stream’s last message was deleted before the mirror had it. Resume after the next message has been stored.',
-    writtenAgain:
-      'A stream that was closed has been opened or written to, so it may hold messages that the other lacks. Conclave deletes neither.',
-    switched: 'The new stream already takes writes, so this can no longer be cancelled. Resume it instead.',
-    transferFailed: 'The snapshot could not be transferred. Check the servers on both sides, and their room.',
-    unread: 'A replica could not be read for the comparison.',
-    otherStream: 'Another stream has stored a recovered message, because it listens on the same subject.',
-    tooManyStranded:
-      'The old origin has stored more than 500,000 messages since the failover. Replay them from its Messages tab instead.',
-    differs:
-      'A replica of the copy lacks the message with sequence {{sequence}}, or has it with other contents. Cancel this run, and start again.',
-  },
 } as const;

@@ -1,0 +1,51 @@
+/** Interrupts a conversion at a chosen step, and lets it go on. */
+import { expect } from 'vitest';
+import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { connectNatsJs } from '../resend/applications';
+import { keyOf, type Conversion } from './conversion';
+import { startLab, type HandoverLab } from './lab';
+import { ask } from './traffic';
+
+export const three = { names: ['n1', 'n2', 'n3'] };
+
+/** Three servers, on which a first handover has created the file that the others are watched in. */
+export async function startWatchedLab(line: Line): Promise<HandoverLab> {
+  const lab = await startLab(line, { home: three });
+  const client = await connectNatsJs(lab.clusters.home, 'n1');
+  await ask(client, 'STREAM.CREATE.FIRST', { name: 'FIRST' }).finally(() => client.close());
+  const to = { cluster: null, stream: keyOf('SECOND') };
+  const { id } = await lab.start({
+    kind: 'convert',
+    stream: keyOf('FIRST'),
+    to,
+    storage: 'file',
+    retention: 'limits',
+    replicas: 1,
+  });
+  expect(await lab.rest(id)).toMatchObject({ state: 'done' });
+  return lab;
+}
+
+export async function resumed(lab: HandoverLab, id: string) {
+  const first = await lab.rest(id);
+  if (first.state === 'done') return first;
+  await lab.control(id, 'resume');
+  return lab.rest(id);
+}
+
+/** The service is killed as soon as it has saved the step. It may have got further by then, or have finished. */
+export async function killServiceAt(
+  lab: HandoverLab,
+  step: number,
+  conversion: Conversion,
+  meanwhile?: () => Promise<unknown>,
+) {
+  const plan = await lab.readyPlan(conversion.choices);
+  const killed = lab.atStep(step, () => lab.service.stop('SIGKILL'));
+  void lab.confirm(conversion.choices, plan);
+  await killed;
+  const [saved] = lab.saved();
+  await meanwhile?.();
+  await lab.startAgain();
+  return { plan, saved: saved!, hasEnded: saved === undefined };
+}

@@ -1,0 +1,79 @@
+/** A server that is down or restarts during a conversion can be reported as current, although its replica lacks messages. */
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { ReplicaLab } from '../findings/replica-lab';
+import { buildGoWorker } from '../resend/applications';
+import { Conversion } from './conversion';
+import { killServiceAt, resumed, startWatchedLab } from './interruptions';
+import type { HandoverLab } from './lab';
+import { ask } from './traffic';
+
+interface Jsz {
+  account_details: { stream_detail?: { name: string; state: { first_seq: number } }[] }[];
+}
+
+beforeAll(buildGoWorker, 600_000);
+
+describe.for(['2.14', newestLine] as const)('on %s', { timeout: 300_000 }, (line) => {
+  let lab: HandoverLab;
+  beforeAll(async () => {
+    lab = await startWatchedLab(line);
+  });
+  beforeEach(() => lab.clusters.home.waitUntilHealthy(90_000), 100_000);
+  afterAll(() => lab.dispose());
+
+  async function firstSequenceOn(server: string, stream: string) {
+    const { account_details } = (await lab.clusters.home.monitor(server, '/jsz?streams=true')) as unknown as Jsz;
+    const streams = account_details.flatMap(({ stream_detail = [] }) => stream_detail);
+    return streams.find(({ name }) => name === stream)?.state.first_seq;
+  }
+
+  it('switches to Interest retention only when a server that was down is back, which so keeps its messages', async () => {
+    const { home } = lab.clusters;
+    const conversion = await new Conversion(lab, { to: { renamed: true, retention: 'interest' } }).prepare();
+    const { name, traffic, next } = conversion;
+    const client = await traffic.connect(conversion.old);
+    // This consumer needs every message.
+    const config = { durable_name: 'idle', ack_policy: 'explicit' };
+    await ask(client, `CONSUMER.CREATE.${name}.idle`, { stream_name: name, config });
+    const { plan, saved } = await killServiceAt(lab, 2, conversion, () => home.kill('n2'));
+    const isAtLastStep = () => lab.find(saved.id)?.step === saved.steps.length - 1;
+    await waitFor(isAtLastStep, { what: 'the last step', timeoutMs: 120_000 });
+    expect(await ask(client, `STREAM.INFO.${next.stream}`)).toHaveProperty('config.retention', 'limits');
+    await home.start('n2');
+    const ended = await resumed(lab, saved.id);
+    await home.waitUntilHealthy(90_000);
+    expect(await firstSequenceOn('n2', next.stream)).toBe(2);
+    await conversion.judge(ended, plan, true);
+  });
+
+  it.runIf(line === newestLine)(
+    'keeps the old stream until a replica that has lost messages in a restart is rebuilt',
+    async () => {
+      const { home } = lab.clusters;
+      const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
+      await conversion.addBallast();
+      const { name, traffic, next } = conversion;
+      const client = await traffic.connect(conversion.old);
+      let server = '';
+      const { plan, saved } = await killServiceAt(lab, 2, conversion, async () => {
+        const { replicas } = (await ask(client, `STREAM.INFO.${next.stream}`))['cluster'] as {
+          replicas: { name: string }[];
+        };
+        server = replicas[0]!.name;
+        await home.stop(server);
+        new ReplicaLab(home).loseBlock(server, next.stream);
+        await home.start(server);
+        await home.waitUntilHealthy(90_000);
+      });
+      expect(await lab.rest(saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'replicaShort', server } });
+      expect(await ask(client, `STREAM.INFO.${name}`)).toHaveProperty('state.first_seq', 2);
+
+      await conversion.editCopy({ num_replicas: 1 });
+      await expect.poll(() => firstSequenceOn(server, next.stream), { timeout: 30_000 }).toBeUndefined();
+      await conversion.editCopy({ num_replicas: 3 });
+      await conversion.judge(await resumed(lab, saved.id), plan, true);
+    },
+  );
+});
