@@ -1,5 +1,5 @@
 import { headers, type JsMsg } from 'nats.ws';
-import { beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { consumerKey, consumerName } from '../../domain/base/ids';
@@ -43,7 +43,9 @@ describeLines('2.11')('sending failed messages again on nats-server %s', (line) 
         message.ack();
       }
     };
-    await consumer.consume({ callback, expires: 1000 });
+    const messages = await consumer.consume({ callback, expires: 1000 });
+    // Closing its connection does not end it, and it would log errors during the files that follow in this process.
+    onTestFinished(() => messages.stop());
     return worker;
   }
   const bodiesOf = ({ done }: { readonly done: readonly JsMsg[] }) => done.map((one) => one.string()).sort();
