@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { streamPlace } from '../../domain/base/ids';
 import type { HealthMark } from '../../domain/cluster/model/cluster-model';
-import { controlsOf, currentLeg, isBeforeSwitch, isOver } from '../../domain/handovers/course';
+import { controlsOf, currentLeg, isBeforeSwitch } from '../../domain/handovers/course';
 import type { Handover, HandoverControl } from '../../domain/handovers/handover';
 import { useEngine } from '../../state/engine/engine-context';
 import { useStaleness } from '../../state/engine/use-engine-state';
@@ -114,7 +114,7 @@ export function ProgressDialog({ title, handover, onPlanAnew, onClose }: Progres
             {t('handovers:openStream', namesOfLeg(legs.at(-1), accountName))}
           </a>
         )}
-        {!isOver(handover) && <p className="text-text-2">{t('runs:goesOn')}</p>}
+        {(state === 'running' || state === 'takingBack') && <p className="text-text-2">{t('runs:goesOn')}</p>}
       </div>
     </Dialog>
   );
