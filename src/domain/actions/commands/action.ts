@@ -44,6 +44,8 @@ export interface Action<C extends Command> {
   readonly changesPeers: boolean | ((effect: Effect) => boolean);
   /** The action does not depend on the leader or the peers, so a change in those does not abort it. */
   readonly isForAnyGroup?: boolean;
+  /** The action depends on the peers, but not on which of them leads. */
+  readonly isForAnyLeader?: boolean;
   /** What to request before planning, and again to verify. Default: nothing. */
   readonly preflight?: (model: ClusterModel, command: C) => Preflight;
   /** Always returns a plan. A refused one has the reason and whatever else is known. */

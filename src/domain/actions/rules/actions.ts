@@ -125,7 +125,9 @@ export function verifyDeadlineOf({ command, effect }: Plan): DurationMs {
 
 /** Whether a plan's basis is unchanged in a later plan for the same command. */
 export function isPlanStillValid({ command, basis }: ConfirmedPlan, later: Plan): boolean {
-  return actions[command.kind].isForAnyGroup ? basis.asked === later.basis.asked : sameBasis(basis, later.basis);
+  const { isForAnyGroup, isForAnyLeader } = actions[command.kind];
+  if (isForAnyGroup) return basis.asked === later.basis.asked;
+  return sameBasis(isForAnyLeader ? { ...basis, leader: later.basis.leader } : basis, later.basis);
 }
 
 // Kind and command are separate parameters, so that the compiler can match each action to its command type.

@@ -6,7 +6,7 @@ import { accountId, domainName, serverName, streamKey, streamName } from '../../
 import type { Observation } from '../../replies/observation';
 import { defaultMaxAge, type PermitContext } from '../commands/action';
 import type { Command } from '../commands/command';
-import { changesPeers, planCommand, verdictOf } from './actions';
+import { changesPeers, isPlanStillValid, planCommand, verdictOf } from './actions';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const remove = (name: string) => ({ kind: 'streamPeerRemove', stream, server: serverName(name) }) as const;
@@ -215,6 +215,14 @@ describe('canceling a replica change', () => {
     const wide = five.withStream('S', ['n1', 'n2', 'n3', 'n4'], { config: true, replicas: 3, leader: null });
     const lacking = wide.changeStream('S', { positions: { n4: 7 } });
     expect(plan(after(lacking, lacking.kill('n3', 'n4')), cancel).permit).toEqual({ kind: 'allowed' });
+  });
+
+  it('is still sent if a leader has come or gone since the plan, but not if the peers have changed', () => {
+    const leaderless = headless({ n4: 0 });
+    const confirmed = plan(leaderless.poll(0), cancel);
+    const isValidFor = (later: TestCluster) => isPlanStillValid(confirmed, plan(later.poll(0), cancel));
+    for (const leader of ['n1', 'n4']) expect(isValidFor(leaderless.changeStream('S', { leader }))).toBe(true);
+    expect(isValidFor(leaderless.changeStream('S', { on: ['n1', 'n5'] }))).toBe(false);
   });
 
   it('is refused without a leader if it could revert to an unresponsive server', () => {

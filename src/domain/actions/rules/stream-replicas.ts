@@ -49,6 +49,8 @@ export const streamCancelMove: Action<CancelMove> = {
   needs: 'system',
   reply: 'info',
   changesPeers: true,
+  // A move that is stuck can win and lose its leader every few seconds, which is when it most needs cancelling.
+  isForAnyLeader: true,
   plan: (model, command, context) => {
     const stream = model.streams.get(command.stream);
     const subject = accountSubject('CANCEL_MOVE', stream);
