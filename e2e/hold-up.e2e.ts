@@ -1,5 +1,6 @@
 import { connectAs } from '../scripts/demo/client.mjs';
 import { askAs } from '../src/testing/account-api';
+import { retryingPublishOptions } from '../src/testing/new-stream';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, openHealthy } from './support/console';
 import { expect, test } from './support/test';
@@ -20,7 +21,8 @@ test.beforeAll(async () => {
   world = await startWorld();
   client = await connectAs(world.cluster, 'orders', undefined, 'mailer-service');
   await api('STREAM.CREATE.TASKS', { name: 'TASKS', subjects: ['task.*'] });
-  for (const kind of ['other', 'mail', 'other', 'mail', 'fax']) await client.jetstream().publish(`task.${kind}`);
+  for (const kind of ['other', 'mail', 'other', 'mail', 'fax'])
+    await client.jetstream().publish(`task.${kind}`, '', retryingPublishOptions);
   await api('STREAM.MSG.DELETE.TASKS', { seq: 2 });
 });
 test.afterAll(async () => {
