@@ -5,7 +5,7 @@ import {
   type ArrivalReading,
 } from '../../domain/actions/arrival/arrival';
 import type { Baseline } from '../../domain/actions/arrival/baseline';
-import { mayHaveStartedAgain } from '../../domain/actions/arrival/emptied-memory';
+import { mayHideLoss } from '../../domain/actions/arrival/hidden-losses';
 import { lossOfShortfall } from '../../domain/actions/arrival/shortfall-loss';
 import type { StreamKey } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
@@ -64,7 +64,7 @@ export async function compareData(
       if ('messages' in arrival) losses.report(lossOfShortfall(baseline, arrival, now));
       verdicts.push('messages' in arrival ? 'missing' : arrival.kind);
       const model = deps.model();
-      if (model && later && mayHaveStartedAgain(model, baseline, later.stream)) verdicts.push('unknown');
+      if (model && later && mayHideLoss(model, baseline, later.stream)) verdicts.push('unknown');
     }
     if (doubts.size > 0) await sleep(clock, pause);
   }
