@@ -27,7 +27,8 @@ export function isRemovedByChange(evidence: Evidence, message: SentMessage): boo
   if (isOverLimit(evidence, message, 'end', streamSettings(evidence.case))) return false;
   // A stream that discards new messages may keep what exceeds its new limit, so the servers may have had their own reason.
   const { wish } = evidence.case;
-  const keepsExcess = wish.kind === 'streamUpdate' && wish.change['discard'] === 'new';
+  const keepsExcess =
+    wish.kind === 'streamUpdate' && { ...streamSettings(evidence.case), ...wish.change }['discard'] === 'new';
   if (keepsExcess && byConfiguration(evidence, message, 'end', false)) return false;
   return mayBeRemoved(evidence, message, 'plan') && !byConfiguration(evidence, message, 'plan', false);
 }
