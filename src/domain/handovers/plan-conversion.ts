@@ -9,6 +9,7 @@ import { conversionSteps } from './course';
 import type { ConversionChoices, Leg, StreamInCluster } from './handover';
 import {
   isSince,
+  mayStopPromotedReplica,
   remarksOf,
   type DomainFacts,
   type HandoverPlan,
@@ -144,6 +145,7 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
     ['queueKeeps', retention === 'limits' && old['retention'] !== retention],
     ['inMemory', storage === 'memory' && old['storage'] !== storage],
     ['crashAfterUpdate', hasFewReplicas && !(isSince(here, 12) && isSince(there, 12))],
+    ['crashAfterPromotion', way === 'mirror' && mayStopPromotedReplica(here)],
     ['corePublishers', true],
     ['forgetsIds', way === 'mirror'],
     ['temporaryName', legs === 2 && (hasConsumers || bucketOf(name) !== null || way === 'mirror')],

@@ -11,6 +11,7 @@ import { failoverSteps } from './course';
 import type { FailoverChoices } from './handover';
 import {
   isSince,
+  mayStopPromotedReplica,
   refusedPlan,
   remarksOf,
   type DomainFacts,
@@ -132,6 +133,7 @@ function notesOf(
     ['policyChanges', mirror.settings['retention'] === 'workqueue' ? [] : changed.map(({ name }) => name)],
     ['consumersStay', own.filter((name) => origin?.consumers.some((one) => one.name === name))],
     ['ownLimits', keptLimits.filter((name) => origin !== null && origin.settings[name] !== mirror.settings[name])],
+    ['crashAfterPromotion', mayStopPromotedReplica(here)],
     ['forgetsIds', Number(mirror.settings['duplicate_window'] ?? 0) === 0],
     ['clientsStay', true],
   ]);

@@ -83,6 +83,7 @@ export type NoteCode =
   | 'queueKeeps'
   | 'inMemory'
   | 'crashAfterUpdate'
+  | 'crashAfterPromotion'
   | 'originClosed'
   | 'originAway'
   | 'originUnknown'
@@ -184,4 +185,9 @@ export function refusedPlan(...obstacles: readonly ObstacleCode[]): OrderedPlan 
 
 export function isSince({ version }: DomainFacts, minor: number): boolean {
   return version !== null && (version.major > 2 || version.minor >= minor);
+}
+
+/** Whether a server of a cluster may stop its replica of a mirror if it crashes soon after that mirror's promotion. */
+export function mayStopPromotedReplica(facts: DomainFacts): boolean {
+  return facts.free.length !== 1 && !isSince(facts, 15);
 }

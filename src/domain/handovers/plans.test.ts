@@ -180,6 +180,17 @@ describe('the plan of a failover', () => {
     expect(stranded).toMatchObject([{ stranded: { most: 0 } }, open, open]);
   });
 
+  it('warns of a crash after the promotion before 2.15, as a conversion by a mirror does', () => {
+    const warns = (planned: OrderedPlan) => noteOf(planned, 'crashAfterPromotion') !== undefined;
+    for (const [version, expected] of [
+      ['2.14.11', true],
+      ['2.15.3', false],
+    ] as const) {
+      expect(warns(failOver({ here: servers(version) }))).toBe(expected);
+      expect(warns(convert({ storage: 'memory' }, {}, {}, version))).toBe(expected);
+    }
+  });
+
   it('says how many messages the consumers of an origin that responds get again', () => {
     const consumers = [{ name: 'a', settings: '{}', floor: 60, delivered: 67 }];
     const { notes } = failOver({ origin: { ...origin, consumers } }).plan;

@@ -19,6 +19,7 @@ const warnings: readonly NoteCode[] = [
   'inMemory',
   'diskAndMemory',
   'crashAfterUpdate',
+  'crashAfterPromotion',
   'policyChanges',
   'consumersLeftOut',
   'originAway',

@@ -62,6 +62,7 @@ function judged({ obstacles, removes, notes, legs }: HandoverPlan): JudgedPlan {
     ...(removes && { removes }),
     losesPositions: leftOut.map((name) => consumerKey(legs[0]!.from.stream, consumerName(name))),
     ...(notes.some(({ code }) => code === 'redelivery') && { redelivers: true }),
+    ...(notes.some(({ code }) => code === 'crashAfterPromotion') && { mayNeedUpdate: true }),
   };
 }
 

@@ -73,6 +73,8 @@ async function play(
   const [ended] = await Promise.all([outcomes, faults.during(outcomes)]);
   traffic.abort();
   await Promise.all(working);
+  const atRisk = ended.filter(({ plan: made, outcome }) => made.mayNeedUpdate && outcome?.kind === 'verified');
+  if (faults.kill !== null) await Promise.all(atRisk.map(({ home }) => updateIfUnavailable(world, oracle, home)));
 
   return Promise.all(
     ended.map(({ planned, ended: at, home, ...known }) =>
@@ -85,6 +87,15 @@ async function play(
       })),
     ),
   );
+}
+
+/** Does what the plan advises if a crash has stopped a replica. The stream is then judged like any other. */
+async function updateIfUnavailable({ api }: PlanWorld, oracle: Oracle, name: string): Promise<void> {
+  if ((await oracle.read(name)).failure === undefined) return;
+  // A stream that cannot be updated stays unavailable, which the judge finds.
+  await api<{ config: object }>(`STREAM.INFO.${name}`)
+    .then(({ config }) => api(`STREAM.UPDATE.${name}`, config))
+    .catch(() => undefined);
 }
 
 /** In ms. Restores are refused until the servers have been up for 45 s, and a dead server is noticed after about ten. */

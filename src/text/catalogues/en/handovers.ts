@@ -164,6 +164,8 @@ export default {
     queueKeeps:
       'With Limits retention, acknowledged messages stay until a limit removes them. Check that the stream has one.',
     inMemory: 'In memory, the messages are lost if all of the stream’s servers are down at once.',
+    crashAfterPromotion:
+      'Before 2.15, a server that crashes within about a minute of the switch may not start its replica again. A stream with fewer than three replicas is then unavailable. Any edit of the stream, such as of its description, starts the replica.',
     crashAfterUpdate:
       'A server of 2.11 that crashes within a minute of a change to a stream can lose its replica. With fewer than three replicas, that can lose the stream.',
     corePublishers:
