@@ -392,6 +392,15 @@ describe('handovers', () => {
     expect(broken(wish, { ...story, outcome: { kind: 'failed', code: null, description: 'stopped' } })).toEqual([]);
   });
 
+  it('excuses a consumer in memory that starts from the beginning only on a restarted server', () => {
+    const wish: Wish = { ...convert, change: { ...change, storage: 'memory' } };
+    const consumers = [{ name: 'C', delivered: 0, ackPending: 0 }];
+    const story = { ...at(1), ...named, config: wish.change, replicas: [{}, { server: 'n2', consumers }] };
+    const killOf = (server: string) => ({ kill: { servers: [server], at: 1100, backAt: 1200 } });
+    expect(broken(wish, { ...story, ...killOf('n2') }, fates)).toEqual([]);
+    expect(broken(wish, { ...story, ...killOf('n3') }, fates)).toEqual(['verifiedAfterLoss']);
+  });
+
   it('lets a consumer start again at its ack floor only if the plan says so', () => {
     expect(broken(convert, at(1), fates)).toEqual(['verifiedAfterLoss']);
     expect(broken(convert, { ...at(1), ...named }, fates)).toEqual([]);

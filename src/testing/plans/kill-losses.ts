@@ -20,6 +20,14 @@ export function reasonOfKill(evidence: Evidence, { kind, consumer, server, lastS
     return 'a server of 2.11 forgot its replica of an updated R3 stream';
   if (kind === 'replica' && isOnKilled && own?.lastSeq === 0 && isInMemory(scene, null))
     return 'a restarted replica in memory was not filled again';
+  if (
+    kind === 'position' &&
+    isOnKilled &&
+    isHandover(scene.wish) &&
+    isInMemory(scene, consumer) &&
+    hasOnlyOwnRewound(evidence, consumer, server)
+  )
+    return 'a restarted replica of a new consumer in memory started from the beginning';
   // Until its consumers have caught up too, such a replica counts acknowledged messages against the stream's limit.
   const limit = Number(after.config?.['max_msgs'] ?? -1);
   const isCutToLimit = own !== undefined && limit > 0 && own.firstSeq > own.lastSeq - limit;
@@ -54,6 +62,16 @@ function wasOnlyOnKilled({ kill, before, after }: Evidence, consumer: string | n
     const holders = holdersOf(reading, consumer);
     return holders.length > 0 && holders.every((server) => kill?.servers.includes(server));
   });
+}
+
+/** It would deliver messages again if it became the leader, and skip none. */
+function hasOnlyOwnRewound({ after }: Evidence, consumer: string | null, server?: string): boolean {
+  const copies = after.replicas.flatMap((replica) =>
+    replica.consumers
+      .filter(({ name }) => name === consumer)
+      .map(({ delivered }) => ({ delivered, on: replica.server })),
+  );
+  return copies.length > 1 && copies.every(({ delivered, on }) => (delivered === 0) === (on === server));
 }
 
 /** Plans name this fault only for a stream that cannot spare a replica. The others are judged by themselves. */
