@@ -71,20 +71,22 @@ function judgeLoss(evidence: Evidence, loss: FoundLoss): Breach | string {
   if (isStillCopying(evidence, loss)) return unfinishedCopy;
   const isVerified = outcome?.kind === 'verified';
   const isOfNewReplica = loss.kind === 'replica' && loss.server !== undefined && !scene.members.includes(loss.server);
-  if (mayThinReplica.includes('newReplica') && isOfNewReplica && !isVerified) return 'the plan named the new replica';
+  if (mayThinReplica.some(isOfCopying) && isOfNewReplica && !isVerified) return 'the plan named the new replica';
   const isKillDuring = wasSent(evidence) && kill !== null && kill.at <= times.ended;
   // The other risks are also of a crash soon after the change. On 2.11 any change has that risk, but a plan names only one.
   const isBrief =
     (risk === 'crashDuringScaling' || risk === 'crashDuringScalingDown') && !evidence.version.startsWith('2.11.');
   const isAtRisk = risk !== undefined && (isBrief ? isKillDuring : wasSent(evidence) && kill !== null);
   const isOfKilled = wasSent(evidence) && kill?.servers.some((server) => server === loss.server) === true;
-  const named = isAtRisk ? risk : isOfKilled ? mayThinReplica.find((cause) => cause !== 'newReplica') : undefined;
+  const named = isAtRisk ? risk : isOfKilled ? mayThinReplica.find((cause) => !isOfCopying(cause)) : undefined;
   const excuse = reasonOfKill(evidence, loss) ?? (named === undefined ? null : `the plan named ${named}`);
   if (excuse === null) return { rule: isVerified ? 'verifiedAfterLoss' : 'unnamedLoss', text: loss.text };
   const isChecked = changesPeers(scene.wish) || (loss.kind === 'replica' && deletesOriginal(scene.wish));
   const vouches = isVerified && isChecked && isKillDuring && couldBeSeen(evidence, loss);
   return vouches ? { rule: 'verifiedAfterLoss', text: `${loss.text}; ${excuse}` } : excuse;
 }
+
+const isOfCopying = (cause: string) => cause === 'newReplica' || cause === 'earlyWrite';
 
 export const unfinishedCopy = 'a new replica had not caught up, and the change was not verified';
 

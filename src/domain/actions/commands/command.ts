@@ -251,10 +251,11 @@ export interface Plan {
 
 /**
  * - `newReplica`: a new replica of an interest stream misses messages. Comparing the replicas afterwards shows it.
+ * - `earlyWrite`: the new replica of an R1 stream starts at a message that arrives before its copy has begun.
  * - `restart`: a server that crashes soon after the change drops messages of an interest stream when it restarts.
  * - `overLimit`: the stream stays above its limit, at which a replica that is filled anew stops.
  */
-export type ThinningCause = 'newReplica' | 'restart' | 'overLimit';
+export type ThinningCause = 'newReplica' | 'earlyWrite' | 'restart' | 'overLimit';
 
 /** `notFound`: no known stream has the audit subject. `rejecting`: the latest entry was not stored. */
 export type AuditOutage = 'down' | 'notFound' | 'rejecting';

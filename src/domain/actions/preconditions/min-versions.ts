@@ -41,6 +41,12 @@ export const moveTagsSince: Version = { major: 2, minor: 11, patch: 0, pre: '' }
  */
 export const durableMoveSince: Version = { major: 2, minor: 10, patch: 9, pre: '' };
 
+/**
+ * Before this version, a new replica that is still empty can start at a message that arrives during the scaling, and never
+ * copy the older ones. It was seen on 2.10.27, and has not been seen on a newer line.
+ */
+export const wholeScaleUpSince: Version = { major: 2, minor: 11, patch: 0, pre: '' };
+
 /** Before this version, an R1 stream that is moved or scaled up can lose its messages if one of its servers crashes. */
 export const crashSafeMoveSince: Version = { major: 2, minor: 15, patch: 0, pre: '' };
 

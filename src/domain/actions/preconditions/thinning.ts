@@ -1,9 +1,10 @@
 /** How a change can leave one replica without messages that the others keep. A plan names these, and goes ahead. */
+import { isAtLeast } from '../../base/version';
 import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import { exceeds } from '../../config/stream/context';
 import type { StreamConfig } from '../../config/stream/fields';
 import type { Plan, ThinningCause } from '../commands/command';
-import { thinsUpdatedStreams } from './min-versions';
+import { thinsUpdatedStreams, wholeScaleUpSince } from './min-versions';
 
 interface Change {
   readonly kept: number;
@@ -16,10 +17,13 @@ export function thinningCauses(
   { config, state, replicas }: StreamModel,
   { kept, size, switchesInterest = false }: Change,
 ): readonly ThinningCause[] {
-  if (config?.retention !== 'interest' && !switchesInterest) return [];
-  const isFaulty = replicas.some(({ server }) => thinsUpdatedStreams((server && servers.get(server)?.version) ?? null));
+  const isInterest = config?.retention === 'interest' || switchesInterest;
+  const versions = replicas.map(({ server }) => (server && servers.get(server)?.version) ?? null);
+  const isOld = versions.some((version) => version !== null && !isAtLeast(version, wholeScaleUpSince));
+  const isFaulty = isInterest && versions.some(thinsUpdatedStreams);
   return [
-    ...(kept < size ? (['newReplica'] as const) : []),
+    ...(isInterest && kept < size ? (['newReplica'] as const) : []),
+    ...(isOld && replicas.length === 1 && size > 1 ? (['earlyWrite'] as const) : []),
     ...(isFaulty && size > 1 && (state?.consumers ?? 2) > 1 ? (['restart'] as const) : []),
   ];
 }

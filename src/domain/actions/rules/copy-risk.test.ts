@@ -190,3 +190,14 @@ describe('servers of several versions', () => {
     expect(move(withServer(cluster('2.15.3', 'limits', 1), 'n6', { version: '2.10.7', ...elsewhere }))).toBe('safe');
   });
 });
+
+it.for([
+  ['2.10.27', 1, ['earlyWrite']],
+  ['2.10.27', 2, undefined],
+  ['2.11.17', 1, undefined],
+] as const)('on %s, scaling R%i to R3 names as the causes of a short replica: %j', ([version, replicas, causes]) => {
+  const preflight = { kind: 'streamConfig', replicas, rest: '{"name":"S"}' } as const;
+  const context = { readOnly: false, now: at(200), maxAge: defaultMaxAge, apiPrefix: () => ['$JS', 'API'], preflight };
+  const plan = planCommand(cluster(version, 'limits', replicas), { kind: 'streamScale', stream, replicas: 3 }, context);
+  expect(plan.mayThinReplica).toEqual(causes);
+});

@@ -12,6 +12,8 @@ export default {
       'Another tool can lose messages with this change, because the fault is in the servers. A command or file from here does not avoid it.',
     newReplica:
       'With Interest retention, a new replica can miss messages that the others keep, above all if a server crashes meanwhile. Conclave compares the replicas afterwards.',
+    earlyWrite:
+      'Before nats-server 2.11, a new replica can miss all older messages if a message is published just as an R1 stream is scaled up. The present replica keeps them, and Conclave compares the replicas afterwards.',
     restart:
       'On this version of nats-server, a server that crashes in the minute after this change can drop messages from its replica that one consumer has acknowledged and another still needs. The other replicas keep them.',
     overLimit:
