@@ -139,9 +139,11 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
   const changed = durables.filter(({ settings }) => !(isSince(there, 14) && isResettable(settings)));
   const hasFewReplicas =
     (stream.servers.length < 3 && here.free.length !== 1) || (replicas < 3 && there.free.length !== 1);
+  const hasSizeLimit = ['max_msgs', 'max_bytes', 'max_msgs_per_subject'].some((limit) => Number(old[limit] ?? 0) > 0);
   return remarksOf<NoteCode>([
     ['becomesQueue', retention === 'workqueue' && old['retention'] !== retention],
     ['becomesInterest', retention === 'interest' && old['retention'] !== retention],
+    ['interestLast', retention === 'interest' && hasSizeLimit],
     ['queueKeeps', retention === 'limits' && old['retention'] !== retention],
     ['inMemory', storage === 'memory' && old['storage'] !== storage],
     ['crashAfterUpdate', hasFewReplicas && !(isSince(here, 12) && isSince(there, 12))],

@@ -80,6 +80,7 @@ export type NoteCode =
   | 'diskAndMemory'
   | 'becomesQueue'
   | 'becomesInterest'
+  | 'interestLast'
   | 'queueKeeps'
   | 'inMemory'
   | 'crashAfterUpdate'

@@ -123,6 +123,18 @@ describe('the plan of a conversion', () => {
     expect(obstaclesOf(convert(choices, old, facts))).toEqual([code]);
   });
 
+  it.for([
+    [{ retention: 'interest' }, { retention: 'workqueue', max_msgs: 1000 }, true],
+    [{ retention: 'interest' }, { retention: 'interest', max_bytes: 1e6 }, true],
+    [{ retention: 'interest' }, { retention: 'interest', max_msgs_per_subject: 5 }, true],
+    [{ retention: 'interest' }, { retention: 'interest', max_msgs: -1, max_bytes: -1 }, false],
+    [{ retention: 'limits' }, { retention: 'interest', max_msgs: 1000 }, false],
+  ] as const)('of %o from %o warns that processed messages can fill the stream: %s', ([choices, old, expected]) => {
+    const planned = convert({ ...toMemory, ...choices }, old);
+    expect(obstaclesOf(planned)).toEqual([]);
+    expect(noteOf(planned, 'interestLast') !== undefined).toBe(expected);
+  });
+
   it('keeps unknown fields and exact numbers, and drops what the new storage cannot have', () => {
     const old = {
       max_age: 31_536_000_000_000_001n,

@@ -16,6 +16,7 @@ const maxNames = 12;
 const warnings: readonly NoteCode[] = [
   'becomesQueue',
   'becomesInterest',
+  'interestLast',
   'inMemory',
   'diskAndMemory',
   'crashAfterUpdate',

@@ -53,6 +53,7 @@ export function ProgressDialog({ title, handover, onPlanAnew, onClose }: Progres
     setAbandoning(false);
   };
   const result = legs.at(-1)?.to;
+  const streams = namesOfLeg(legs[currentLeg(handover)], accountName);
   const actions = (
     <>
       <Button onClick={onClose}>{t('actions:close')}</Button>
@@ -83,7 +84,7 @@ export function ProgressDialog({ title, handover, onPlanAnew, onClose }: Progres
             tone={tones[state]}
             title={t(`handovers:states.${isReturning && state === 'done' ? 'takenBack' : state}`)}
           >
-            {trouble !== null && <p className="text-text">{describeTrouble(t, trouble)}</p>}
+            {trouble !== null && <p className="text-text">{describeTrouble(t, trouble, streams)}</p>}
             <p>{describeWhereabouts(t, handover, accountName)}</p>
           </Notice>
         </div>

@@ -9,7 +9,7 @@ export default {
     'The mirror has copied nothing for 30 s. Check its link to the origin, and the room on its servers and in its account.',
   replicasBehind: 'A replica is missing or behind. Resume when all servers are back.',
   replicaShort:
-    'The server {{server}} has restarted, and its replica of the stream that has taken over lacks messages. The other stream has therefore not been deleted. Verify the replicas of the stream that has taken over, repair them as offered, and then resume.',
+    'The server {{server}} has restarted, and its replica of {{to}} lacks messages. Conclave has therefore not deleted {{from}}. Verify the replicas of {{to}}, repair them as offered, and then resume.',
   consumersSilent: 'A consumer has no leader that responds, so its position is unknown.',
   lastDeleted:
     'The stream’s last message was deleted before the mirror had it. Resume after the next message has been stored.',

@@ -161,6 +161,8 @@ export default {
     becomesQueue:
       'As a work queue, the stream drops the messages up to each consumer’s ack floor, including those that the consumer gave up.',
     becomesInterest: 'With Interest retention, the stream drops every message that no consumer has left to process.',
+    interestLast:
+      'The new stream gets Interest retention last, when all of its servers are up. Until then, processed messages count against its limits, so it can refuse or discard messages sooner. If the run stops for long, raise those limits.',
     queueKeeps:
       'With Limits retention, acknowledged messages stay until a limit removes them. Check that the stream has one.',
     inMemory: 'In memory, the messages are lost if all of the stream’s servers are down at once.',
