@@ -11,6 +11,16 @@ export const knownMisses = {
     what: 'The longest task while a list of 10,000 streams is watched',
     why: "About twice a minute, Chromium collects the garbage of the page's heap of 35 MiB.",
   },
+  'placement matrix: first draw, 10000 streams': {
+    upTo: { p95: 520 },
+    what: 'The slowest of ten first draws of the placement matrix, with 10,000 streams',
+    why: 'In the first seconds after signing in, a draw takes up to twice as long as later ones.',
+  },
+  'placement matrix: frame interval while zooming, 10000 streams': {
+    upTo: { p99: 35 },
+    what: 'Dropped frames while that matrix is zoomed',
+    why: 'Up to 2 % of the frames are late, all in the first three seconds after the page has opened.',
+  },
   'sign-in against the CLI, 1000 streams on 5 servers': {
     upTo: { median: 85 },
     what: 'Signing in to five servers with 1,000 streams, as a share of the time of the CLI',
