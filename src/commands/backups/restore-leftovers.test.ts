@@ -143,6 +143,18 @@ it('the leftovers of a restore are not queried if the account API is inaccessibl
   expect(await settled(asked)).toEqual({ ok: false, error: { kind: 'noAccess' } });
 });
 
+it('a stream that holds messages is not taken for a name, although one server says that it is not found', async () => {
+  const { deps, settled, stand, transport } = await restoreSession(createCommands);
+  stand();
+  const request = transport.request.bind(transport);
+  transport.request = (subject, ...rest) =>
+    subject.endsWith('.STREAM.INFO.SHELF')
+      ? Promise.resolve(replyOf(refusal(10_059, 'stream not found')))
+      : request(subject, ...rest);
+  const found = findRestoreLeftovers({ ...deps, senders: new AccountConnections(deps) }, { command: restoreOf }, page);
+  expect(await settled(found)).toEqual({ ok: true, value: { kind: 'unknown' } });
+});
+
 it('a partial restore is recognised even if an unreported server limit lowered a default', async () => {
   const config = JSON.parse(restoreOf.config) as object;
   const command = { ...restoreOf, config: JSON.stringify({ ...config, duplicate_window: 0 }) };

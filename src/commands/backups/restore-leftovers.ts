@@ -98,7 +98,16 @@ export async function findRestoreLeftovers(
     return ok(remains.kind === 'part' && isRunning === null ? { ...remains, isSure: false } : remains);
   }
   const isKept = await isNamed(deps, stream);
-  return ok({ kind: isKept === null ? 'unknown' : isKept ? 'name' : 'settled' });
+  if (isKept === false) return ok({ kind: 'settled' });
+  return ok({ kind: isKept === null || (await hasReportedMessages(deps, stream)) ? 'unknown' : 'name' });
+}
+
+/** A server that does not run its replica says that the stream is not found, although others hold its messages. */
+async function hasReportedMessages(deps: PipelineDeps, stream: StreamKey): Promise<boolean> {
+  const { account, name } = streamPlace(stream);
+  await deps.read({ kind: 'account', account, stream: name });
+  const replicas = deps.model()?.streams.get(stream)?.replicas ?? [];
+  return replicas.some(({ state }) => state !== null && state.messages !== 0);
 }
 
 export async function freeRestoredName(
