@@ -1,6 +1,7 @@
 import { randomInt } from 'node:crypto';
 import { setMaxListeners } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
+import { inspect } from 'node:util';
 import { expect, test } from 'vitest';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
 import { cacheDirectory } from '../../../scripts/setup/run.mjs';
@@ -48,7 +49,7 @@ test(`plans name what they remove on nats-server ${line}`, { timeout: 1_800_000 
       const about = `the round from ${round.cases[0]!.name} (fault: ${round.fault})`;
       const begun = Date.now();
       const played = await playRound(line, round, createCommands).catch((error: unknown) => {
-        unplayed.push(`${about}: ${error instanceof Error ? error.stack : String(error)}`);
+        unplayed.push(`${about}: ${inspect(error)}`);
         return [];
       });
       console.log(`${line}: ${about} took ${Math.round((Date.now() - begun) / 1000)} s`);

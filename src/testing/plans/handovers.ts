@@ -1,9 +1,9 @@
 /** Takes a conversion, a failover or the return of an origin through its plan to the outcome, with the service's code. */
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import type { Outcome } from '../../domain/actions/commands/command';
-import { currentLeg, whereabouts } from '../../domain/handovers/course';
+import { controlsOf, currentLeg, whereabouts } from '../../domain/handovers/course';
 import { consumerKey, consumerName, streamPlace } from '../../domain/base/ids';
-import type { Handover, HandoverChoices } from '../../domain/handovers/handover';
+import type { Handover, HandoverChoices, HandoverControl } from '../../domain/handovers/handover';
 import type { HandoverPlan } from '../../domain/handovers/plan';
 import { valueOf } from '../nats-home';
 import { keysOf, streamSettings, type HandoverWish, type PlanCase } from './case';
@@ -71,20 +71,24 @@ async function run({ page }: OpenConclave, choices: HandoverChoices, { basis, re
   if (!started.ok) return { outcome: { kind: 'aborted', reason: 'planChanged' } as const };
   const watched = page.watch('handovers');
   const rest = async (isAfter: (one: Handover) => boolean = () => true) => {
-    const isResting = (one: Handover) => one.id === started.value && one.state !== 'running' && isAfter(one);
+    const isResting = (one: Handover) =>
+      one.id === started.value && !['running', 'takingBack'].includes(one.state) && isAfter(one);
     return (await watched.until((rows) => rows.some(isResting), `the end of ${choices.stream}`, restWithin)).find(
       isResting,
     )!;
   };
-  let last = await rest();
+  const after = async (control: HandoverControl, stopped: Handover) => {
+    await page.call('controlHandover', { id: stopped.id, stream: stopped.stream, control });
+    return rest((one) => one !== stopped);
+  };
+  const first = await rest();
   // A person resumes a handover that has stopped, once.
-  if (last.state === 'stopped') {
-    const stopped = last;
-    await page.call('controlHandover', { id: last.id, stream: last.stream, control: 'resume' });
-    last = await rest((one) => one !== stopped);
-  }
+  const resumed = first.state === 'stopped' ? await after('resume', first) : first;
+  // In a second copy the consumers exist only in the run, so a person cannot leave it there.
+  const mustReturn = currentLeg(resumed) > 0 && controlsOf(resumed).includes('takeBack');
+  const last = mustReturn ? await after('takeBack', resumed) : resumed;
   watched.end();
-  return { outcome: outcomeOf(last), home: homeOf(last) };
+  return { outcome: outcomeOf(resumed), home: homeOf(last) };
 }
 
 function outcomeOf({ state, trouble, steps, step }: Handover): Outcome {
