@@ -19,6 +19,7 @@ export const errorCodes = {
   messageNotFound: 10037,
   sequenceNotFound: 10043,
   messageNotDeleted: 10057,
+  streamNameInUse: 10058,
   streamNotFound: 10059,
   wrongLastSequence: 10071,
   streamOffline: 10118,

@@ -160,8 +160,10 @@ async function recover(context: HandoverContext, message: StoredMessage, promote
 export const mirrorAgain: Step = async ({ from, to, record }) => {
   const found = await from.find();
   if (!found.ok) return found;
-  if (found.value !== null && found.value.settings['mirror'] === undefined) return err({ kind: 'nameTaken' });
   const created = found.value === null ? await from.create(settingsIn(record.wanted)) : done;
-  const promoted = created.ok ? await to.look() : created;
+  const mirror = created.ok ? await from.look() : created;
+  if (!mirror.ok) return mirror;
+  if (mirror.value.settings['mirror'] === undefined) return err({ kind: 'nameTaken' });
+  const promoted = await to.look();
   return promoted.ok ? to.update(withFailoverMark(promoted.value.settings, null)) : promoted;
 };

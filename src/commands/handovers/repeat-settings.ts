@@ -8,7 +8,7 @@ import type { SeenStream } from '../../domain/handovers/plan';
 import { finalSettings, isMadeBy, openedSettings, ownSettings, settingsIn } from '../../domain/handovers/settings';
 import { endsWithInterest } from './final-settings';
 import { done, type HandoverAttempt } from './site-stream';
-import { isByMirror, isLastLeg, settingsOfLeg, type HandoverContext } from './step';
+import { isByMirror, isLastLeg, plannedMirror, settingsOfLeg, type HandoverContext } from './step';
 
 /** Sends a promoted mirror its own settings, because a person may have edited it while the run was stopped. */
 export async function repeatSettings({ to, record }: HandoverContext): HandoverAttempt {
@@ -33,11 +33,15 @@ export async function findCopy(context: HandoverContext): HandoverAttempt<SeenSt
   return isSilent && (await startReplicas(context)) ? to.find() : found;
 }
 
-/** Sends the copy its own settings, which starts a replica that a server does not run. Resolves with whether they were taken. */
-export async function startReplicas({ to, record }: HandoverContext): Promise<boolean> {
-  const own = await to.settings();
-  if (!own.ok || own.value === null || !isMadeBy(record.id, own.value)) return false;
-  return (await to.update(ownSettings(own.value))).ok;
+/**
+ * Sends the copy its own settings, which starts a replica that a server does not run. Resolves with whether they were taken.
+ * If that server responds first, a mirror gets its planned settings. Servers refuse those for any stream but such a mirror.
+ */
+export async function startReplicas(context: HandoverContext): Promise<boolean> {
+  const { to, record } = context;
+  const read = await to.settings();
+  const own = read.ok ? (read.value ?? (isByMirror(record) ? plannedMirror(context) : null)) : null;
+  return own !== null && isMadeBy(record.id, own) && (await to.update(ownSettings(own))).ok;
 }
 
 /** Waits until the stream that has taken over is in sync on all its servers, and they all have its settings and messages. */

@@ -11,7 +11,13 @@ import { err, ok, type Result } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import type { Family } from '../../wire/decoded';
 import { streamReply } from '../../wire/ops/change';
-import { seenConsumerReply, seenConsumersReply, seenStreamReply, settingsReply } from '../../wire/ops/handover';
+import {
+  consumerNamesReply,
+  seenConsumerReply,
+  seenConsumersReply,
+  seenStreamReply,
+  settingsReply,
+} from '../../wire/ops/handover';
 import { isRefusal, refusalOf, type errorCodes, type Queried } from '../account/api-request';
 import type { HandoverSite } from './site';
 
@@ -56,11 +62,17 @@ export class SiteStream {
     this.place = streamPlace(key);
   }
 
-  /** `null`: there is no such stream. */
+  /**
+   * `null`: there is no such stream. A server that does not run its replica also says that the stream is not found. That
+   * is therefore confirmed with `CONSUMER.NAMES`, to which only the meta leader responds.
+   */
   async find(): HandoverAttempt<SeenStream | null> {
+    const { name } = this.place;
     const found = await this.#patiently(async () => {
-      const seen = await this.once(['STREAM', 'INFO', this.place.name], '', seenStreamReply);
-      return seen.ok && seen.value === null ? err({ kind: 'silent' }) : seen;
+      const seen = await this.once(['STREAM', 'INFO', name], '', seenStreamReply);
+      const seemsGone = !seen.ok && isRefusal(seen.error, 'streamNotFound');
+      const answer = seemsGone ? await this.once(['CONSUMER', 'NAMES', name], '', consumerNamesReply) : seen;
+      return answer.ok && answer.value === null ? err({ kind: 'silent' }) : answer;
     });
     return !found.ok && isRefused(found.error, 'streamNotFound') ? ok(null) : found;
   }
@@ -71,14 +83,19 @@ export class SiteStream {
     return found.value === null ? err({ kind: 'streamGone' }) : ok(found.value);
   }
 
-  /** Unlike {@link find}, this needs no leader. `null`: no server runs such a stream. */
+  /** Unlike {@link find}, this needs no leader. `null`: the first server to respond runs no such stream. */
   async settings(): HandoverAttempt<JsonObject | null> {
     const found = await this.read(['STREAM', 'INFO', this.place.name], null, settingsReply);
     return !found.ok && isRefused(found.error, 'streamNotFound') ? ok(null) : found;
   }
 
-  create(settings: JsonObject): HandoverAttempt {
-    return this.change(['STREAM', 'CREATE', this.place.name], settings);
+  /**
+   * It counts as done if the name is in use, because servers refuse even the repeated request for a mirror. The caller
+   * must therefore look whose stream it is.
+   */
+  async create(settings: JsonObject): HandoverAttempt {
+    const created = await this.change(['STREAM', 'CREATE', this.place.name], settings);
+    return !created.ok && isRefused(created.error, 'streamNameInUse') ? done : created;
   }
 
   update(settings: JsonObject): HandoverAttempt {

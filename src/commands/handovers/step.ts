@@ -3,7 +3,7 @@ import type { JsonObject } from '../../domain/config/schema/write';
 import { currentLeg } from '../../domain/handovers/course';
 import type { HandoverTally } from '../../domain/handovers/handover';
 import type { HandoverRecord } from '../../domain/handovers/record';
-import { provisionalSettings, settingsIn, temporarySettings } from '../../domain/handovers/settings';
+import { mirrorSettings, provisionalSettings, settingsIn, temporarySettings } from '../../domain/handovers/settings';
 import type { PipelineDeps } from '../deps';
 import type { HandoverAttempt, SiteStream } from './site-stream';
 
@@ -47,6 +47,11 @@ export function settingsOfLeg(record: HandoverRecord): { readonly from: JsonObje
   const name = streamPlace(first.to.stream).name;
   const temporary = provisionalSettings(temporarySettings(old, wanted, name), record.id);
   return isLastLeg(record) ? { from: temporary, to: last } : { from: old, to: temporary };
+}
+
+/** The settings with which the mirror of the current leg is created. */
+export function plannedMirror({ from, record }: HandoverContext): JsonObject {
+  return mirrorSettings(settingsOfLeg(record).to, { name: from.place.name });
 }
 
 /** The token of the subject on which one of the leg's streams listens while it is closed. */

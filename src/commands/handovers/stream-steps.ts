@@ -8,7 +8,6 @@ import { freshLeg, type HandoverRecord } from '../../domain/handovers/record';
 import {
   closedSettings,
   isMadeBy,
-  mirrorSettings,
   openedSettings,
   ownSettings,
   takesWrites,
@@ -25,22 +24,29 @@ import { deleteCopy } from './delete-copy';
 import { endsWithInterest, giveFinalSettings } from './final-settings';
 import { findCopy, startReplicas, wholeSuccessor } from './repeat-settings';
 import { done, type HandoverAttempt } from './site-stream';
-import { closingToken, isByMirror, isLastLeg, settingsOfLeg, tally, type Step, type HandoverContext } from './step';
+import {
+  closingToken,
+  isByMirror,
+  isLastLeg,
+  plannedMirror,
+  settingsOfLeg,
+  tally,
+  type Step,
+  type HandoverContext,
+} from './step';
 
 /** A stream is closed once this few messages are left to compare, or after so many rounds that did not get there. */
 const smallTail = 200;
 const maxRounds = 8;
 
 export const copyByMirror: Step = async (context) => {
-  const { from, to, record } = context;
+  const { from, record } = context;
   const found = await findCopy(context);
   if (!found.ok) return found;
-  if (found.value !== null && !isMadeBy(record.id, found.value.settings)) return err({ kind: 'nameTaken' });
-  if (found.value === null) {
-    context.note({ verifiedTo: 0 });
-    const created = await to.create(mirrorSettings(settingsOfLeg(record).to, { name: from.place.name }));
-    if (!created.ok) return created;
-  }
+  const mirror = found.value === null ? await createMirror(context) : found;
+  if (!mirror.ok) return mirror;
+  if (mirror.value === null) return err({ kind: 'streamGone' });
+  if (!isMadeBy(record.id, mirror.value.settings)) return err({ kind: 'nameTaken' });
   const reserved = currentLeg(record) > 0 ? await reserveConsumers(context) : done;
   if (!reserved.ok) return reserved;
   const original = await from.look();
@@ -51,6 +57,12 @@ export const copyByMirror: Step = async (context) => {
   const deleted = await deleteCopy(context);
   return deleted.ok ? copyByMirror(context) : deleted;
 };
+
+async function createMirror(context: HandoverContext): HandoverAttempt<SeenStream | null> {
+  context.note({ verifiedTo: 0 });
+  const created = await context.to.create(plannedMirror(context));
+  return created.ok ? findCopy(context) : created;
+}
 
 /** Waits until the copy has the last sequence that the original had. */
 async function caughtUp(
