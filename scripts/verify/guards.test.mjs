@@ -37,6 +37,10 @@ test('a change to the manual makes only the parts due that check what it says', 
   expect(dueAfter('docs/operate/examples/oauth2-proxy.cfg')).toEqual(['single-sign-on']);
 });
 
+test('a change to the list of known misses makes no part due', () => {
+  expect(dueAfter('scripts/performance/known-misses.mjs')).toEqual([]);
+});
+
 test('a part depends on the test code that it imports, and not on the unit tests of what it guards', () => {
   expect(dueAfter('src/testing/plans/judge.ts')).toEqual(['plans']);
   expect(dueAfter('src/testing/plans/judge.test.ts')).toEqual([]);

@@ -11,6 +11,9 @@ import { covers, guards } from './guards.mjs';
 /** The versions of all packages, and of the servers. */
 const ofEveryPart = ['package-lock.json', 'scripts/nats-server/lines.mjs'];
 
+/** Every part that measures imports this list, but an entry is about one result, and mostly text for the manual. */
+const ofNoPart = 'scripts/performance/known-misses.mjs';
+
 /**
  * `guarded`: of the part's own tests and of the source that it guards. `product`: of everything that is built.
  * @typedef {{ guarded: string, product: string }} Fingerprints
@@ -41,7 +44,7 @@ export class PartInputs {
     // A set's iterator also visits what is added meanwhile.
     for (const file of own) for (const imported of this.#importsOf(file)) own.add(imported);
     const guarded = (guards[name] ?? []).flatMap((entry) => this.sourceOf(entry));
-    return [...new Set([...ofEveryPart, ...own, ...guarded])].sort();
+    return [...new Set([...ofEveryPart, ...own, ...guarded])].filter((file) => file !== ofNoPart).sort();
   }
 
   /** @param {import('./parts.mjs').Part} part */
