@@ -129,6 +129,8 @@ describeLines('2.10')('one cluster at all levels, on %s', (line) => {
     };
     await Promise.all(Object.entries(levels).map(watch));
     await Promise.all(one.servers.map((name) => (one.how === 'kill' ? cluster.start(name) : cluster.thaw(name))));
+    // A server of 2.10 can come back unable to join. Only with a meta leader is that noticed, and the server restarted.
+    await cluster.waitUntilHealthy(long.timeout);
     for (const { model, codes } of Object.values(levels))
       await expect.poll(() => [model().summary.mark, codes()], long).toEqual(['ok', []]);
   });
