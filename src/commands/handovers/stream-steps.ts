@@ -13,6 +13,7 @@ import {
   takesWrites,
   withFailoverMark,
 } from '../../domain/handovers/settings';
+import { hasStartedAgain } from '../../domain/handovers/started-again';
 import { err } from '../../lib/result';
 import { streamReply } from '../../wire/ops/change';
 import { settingsReply } from '../../wire/ops/handover';
@@ -121,7 +122,9 @@ export const closeOriginal: Step = async (context) => {
   context.note({ lastSeq: closed.value.lastSeq });
   if (record.kind === 'failOver' && !record.mayStrand) {
     const mirror = await caughtUp(context, closed.value);
-    return mirror.ok || mirror.error.kind === 'lastDeleted' ? done : mirror;
+    if (!mirror.ok) return mirror.error.kind === 'lastDeleted' ? done : mirror;
+    const { firstSeq: sequence } = closed.value;
+    return hasStartedAgain(closed.value, mirror.value) ? err({ kind: 'differs', sequence }) : done;
   }
   if (!isMirrored) return done;
   const copy = await compareRest(context, closed.value, false);

@@ -15,6 +15,7 @@ export interface SeenStream {
   readonly bytes: number;
   readonly firstSeq: number;
   readonly lastSeq: number;
+  readonly firstTime: ServerMs | null;
   readonly lastTime: ServerMs | null;
   /** The leader comes first. A server without clustering may not name itself. */
   readonly servers: readonly ServerName[];

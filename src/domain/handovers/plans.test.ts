@@ -24,6 +24,7 @@ const stream = (settings: JsonObject, state: Partial<SeenStream> = {}): SeenStre
   bytes: 10_000,
   firstSeq: 1,
   lastSeq: 100,
+  firstTime: null,
   lastTime: null,
   servers: ['n1', 'n2', 'n3'].map(serverName),
   isSettled: true,

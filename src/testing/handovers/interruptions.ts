@@ -1,8 +1,9 @@
 /** Interrupts a conversion at a chosen step, and lets it go on. */
 import { expect } from 'vitest';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import type { HandoverChoices } from '../../domain/handovers/handover';
 import { connectNatsJs } from '../resend/applications';
-import { keyOf, type Conversion } from './conversion';
+import { keyOf } from './conversion';
 import { startLab, type HandoverLab } from './lab';
 import { ask } from './traffic';
 
@@ -37,12 +38,12 @@ export async function resumed(lab: HandoverLab, id: string) {
 export async function killServiceAt(
   lab: HandoverLab,
   step: number,
-  conversion: Conversion,
+  { choices }: { readonly choices: HandoverChoices },
   meanwhile?: () => Promise<unknown>,
 ) {
-  const plan = await lab.readyPlan(conversion.choices);
+  const plan = await lab.readyPlan(choices);
   const killed = lab.atStep(step, () => lab.service.stop('SIGKILL'));
-  void lab.confirm(conversion.choices, plan);
+  void lab.confirm(choices, plan);
   await killed;
   const [saved] = lab.saved();
   await meanwhile?.();

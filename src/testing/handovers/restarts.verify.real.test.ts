@@ -1,10 +1,11 @@
 /** A server that is down or restarts during a conversion can be reported as current, although its replica lacks messages. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { request } from '../../../scripts/cluster/request.mjs';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import { ReplicaLab } from '../findings/replica-lab';
 import { buildGoWorker } from '../resend/applications';
-import { Conversion } from './conversion';
+import { Conversion, keyOf } from './conversion';
 import { killServiceAt, resumed, startWatchedLab } from './interruptions';
 import type { HandoverLab } from './lab';
 import { ask } from './traffic';
@@ -74,6 +75,40 @@ describe.for(['2.14', newestLine] as const)('on %s', { timeout: 300_000 }, (line
       await expect.poll(() => firstSequenceOn(server, next.stream), { timeout: 30_000 }).toBeUndefined();
       await conversion.editCopy({ num_replicas: 3 });
       await conversion.judge(await resumed(lab, saved.id), plan, true);
+    },
+  );
+
+  it.runIf(line === newestLine)(
+    'stops a failover whose origin in memory has restarted and taken messages',
+    async () => {
+      const { home } = lab.clusters;
+      const api = (what: string, body?: object) => send(`$JS.API.${what}`, body);
+      const send = (subject: string, body?: object) =>
+        request(home.server('n3').clientPort, home.logins.app, subject, body);
+      const origin = { name: 'LIVE', subjects: ['live'], storage: 'memory' };
+      const { cluster } = (await api('STREAM.CREATE.LIVE', origin)) as { cluster: { leader: string } };
+      await api('STREAM.CREATE.SPARE', { name: 'SPARE', mirror: { name: 'LIVE' }, num_replicas: 3 });
+      for (let n = 0; n < 5; n += 1) await send('live', { n });
+      // An outstanding acknowledgement keeps the run in its first step.
+      await api('CONSUMER.CREATE.LIVE.C', {
+        stream_name: 'LIVE',
+        config: { durable_name: 'C', ack_policy: 'explicit' },
+      });
+      await api('CONSUMER.MSG.NEXT.LIVE.C');
+      const choices = { kind: 'failOver', stream: keyOf('SPARE'), subjects: [] } as const;
+      const losesNothing = { figures: { stranded: { most: 0 } } };
+      await expect.poll(() => lab.plan(choices), { timeout: 60_000 }).toMatchObject(losesNothing);
+      const { saved } = await killServiceAt(lab, 0, { choices }, async () => {
+        await home.restart(cluster.leader);
+        await home.waitUntilHealthy(90_000);
+        expect(await send('live', { n: 5 })).toMatchObject({ stream: 'LIVE', seq: 1 });
+      });
+      expect(await lab.rest(saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'differs', sequence: 1 } });
+      expect(await send('live', { n: 6 })).toMatchObject({ stream: 'LIVE', seq: 2 });
+      expect(await api('STREAM.INFO.SPARE')).toMatchObject({
+        config: { mirror: { name: 'LIVE' } },
+        state: { messages: 5 },
+      });
     },
   );
 });

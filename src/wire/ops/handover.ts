@@ -20,6 +20,7 @@ export const seenStreamReply = apiFamily<SeenStream | null>('STREAM.INFO', (repl
     bytes: field(state, 'bytes', size),
     firstSeq: field(state, 'first_seq', size),
     lastSeq: field(state, 'last_seq', size),
+    firstTime: optional(state, 'first_ts', timeOrNull, null),
     lastTime: optional(state, 'last_ts', timeOrNull, null),
     servers: [leader, ...followers.map(({ name }) => name)].filter((name) => name !== null),
     isSettled: followers.length === replicas - 1 && followers.every(({ current, offline }) => current && !offline),
