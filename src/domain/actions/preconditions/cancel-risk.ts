@@ -26,10 +26,7 @@ function mayReturnToEmptiedReplica(model: ClusterModel, { replicas, configuredRe
  * While the new server of an R1 stream is down, its consumers have no quorum to record a delivery. On 2.11, they pass
  * the messages that clients pull meanwhile, and do not return to them after the move is cancelled.
  */
-export function cancelMaySkipDeliveries(
-  { servers }: ClusterModel,
-  { replicas, configuredReplicas }: StreamModel,
-): boolean {
+function cancelMaySkipDeliveries({ servers }: ClusterModel, { replicas, configuredReplicas }: StreamModel): boolean {
   const isFaulty = ({ server }: StreamModel['replicas'][number]) => {
     const version = parseVersion((server && servers.get(server)?.version) ?? '');
     return version?.major === 2 && version.minor === 11;

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
 import { modelOf } from '../../../testing/replay';
 import { worker } from '../../../testing/work-states';
-import { accountId, consumerPlace, domainName, serverName, streamKey, streamName } from '../../base/ids';
+import { accountId, consumerPlace, domainName, peerId, serverName, streamKey, streamName } from '../../base/ids';
 import { defaultMaxAge } from '../commands/action';
 import type { Command } from '../commands/command';
 import { isPlanStillValid, planCommand } from './actions';
@@ -63,4 +63,37 @@ it.each<[string, Command]>([
   expect(isPlanStillValid(plan(servers), plan(servers))).toBe(true);
   expect(isPlanStillValid(plan(['n1', 'n2']), plan(servers))).toBe(false);
   expect(isPlanStillValid(plan(['n1', 'n2'], { durable: false }), plan(servers, { durable: false }))).toBe(true);
+});
+
+it.each([
+  { version: '2.12.15', size: 1, consumerOn: ['n1', 'n2'], isNamed: true },
+  { version: '2.12.15', size: 2, consumerOn: ['n3'], isNamed: true },
+  { version: '2.12.15', size: 2, consumerOn: ['n2', 'n3'], isNamed: false },
+  { version: '2.15.3', size: 1, consumerOn: ['n1', 'n2'], isNamed: false },
+])('cancelling the move of an R$size stream on $version names a consumer on $consumerOn: $isNamed', (one) => {
+  const { version, size, consumerOn, isNamed } = one;
+  const peers = servers.slice(0, size + 1);
+  const cluster = servers
+    .reduce((all, name) => all.withServer(name, { version }), aCluster())
+    .withStream('S', peers, { config: true });
+  const [leader = null, ...followers] = consumerOn.map(serverName);
+  const replicas = followers.map((name) => ({
+    name,
+    peer: peerId(name),
+    current: true,
+    offline: false,
+    active: 0,
+    lag: 0,
+    pending: false,
+  }));
+  const group = { cluster: null, leader, replicas, raftGroup: null, leaderSince: null, desired: null };
+  const placements = peers.map((name) => {
+    const consumers = consumerOn.includes(name) ? [worker({ group }, {}, 'C')] : [];
+    const change = { consumers, consumerCount: consumers.length, replicas: size };
+    return cluster.changeStream('S', change).placementOf(name, 20);
+  });
+  const model = modelOf([...cluster.liveness(0), ...cluster.statsz(10), ...placements], 200);
+  const context = { readOnly: false, now: at(200), maxAge: defaultMaxAge, apiPrefix: () => ['$JS', 'API'] };
+  const { losesPositions = [] } = planCommand(model, { kind: 'streamCancelMove', stream }, context);
+  expect(losesPositions.map((key) => consumerPlace(key).name)).toEqual(isNamed ? ['C'] : []);
 });

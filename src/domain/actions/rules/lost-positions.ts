@@ -8,7 +8,6 @@ import { expiresSooner } from '../../config/removal/consumers';
 import { allServersSupport, type PermitContext } from '../commands/action';
 import type { Plan, PlanBasis } from '../commands/command';
 import type { PreflightResult } from '../commands/preflight';
-import { cancelMaySkipDeliveries } from '../preconditions/cancel-risk';
 import { forgetsUpdatedStreams } from '../preconditions/min-versions';
 import { isOn, type PeerIdentity } from './server-loss';
 
@@ -50,10 +49,7 @@ function lostPositions(plan: Plan, model: ClusterModel, { preflight }: PermitCon
   }
   if (command.kind === 'streamPeerRemove')
     return byPeerRemoval(model, model.streams.get(command.stream), { server: command.server, peer: null });
-  if (command.kind === 'streamCancelMove') {
-    const stream = model.streams.get(command.stream);
-    return stream && cancelMaySkipDeliveries(model, stream) ? keysOf(consumersOf(model, stream.key)) : [];
-  }
+  if (command.kind === 'streamCancelMove') return byCancelling(model, model.streams.get(command.stream));
   if (!('stream' in command)) return [];
   const isUpdate = ['streamUpdate', 'streamScale', 'streamMove'].includes(command.kind);
   const forgotten = isUpdate ? onForgetfulServer(model, command.stream) : [];
@@ -84,6 +80,14 @@ function byScalingDown(
   // The servers choose which replicas go, and keep the leader's.
   const followers = basis.members.filter((server) => server !== basis.leader);
   return keysOf(confinedTo(model, stream, followers, dropped));
+}
+
+/** Older servers move a consumer ahead of its stream. If it is then only on new servers, a cancellation starts it again. */
+function byCancelling(model: ClusterModel, stream: StreamModel | undefined) {
+  if (stream === undefined || allServersSupport(model, consumersMigrateSince)) return [];
+  const size = stream.configuredReplicas ?? 1;
+  const added = stream.replicas.length - size;
+  return keysOf(consumersOf(model, stream.key).filter(({ replicas }) => Math.min(size, replicas.length) <= added));
 }
 
 /** Older servers can place every consumer of the stream anew, so one on a live server may start again elsewhere. */

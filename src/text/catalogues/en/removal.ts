@@ -26,8 +26,8 @@ export default {
   positions_other:
     'Consumers {{consumers}} can lose their positions, because they are not replicated on all of their stream’s servers. They can then skip messages or deliver them again.',
   skips_one:
-    'On nats-server 2.11, consumer {{consumers}} can skip the messages that clients asked for while the move was stuck.',
+    'Consumer {{consumers}} can start again from the beginning, if it has already moved to the new server. On nats-server 2.11, it can also skip the messages that clients asked for while the move was stuck.',
   skips_other:
-    'On nats-server 2.11, consumers {{consumers}} can skip the messages that clients asked for while the move was stuck.',
+    'Consumers {{consumers}} can start again from the beginning, if they have already moved to the new server. On nats-server 2.11, they can also skip the messages that clients asked for while the move was stuck.',
   expires: 'Once the consumer has been inactive for its inactive threshold, the server deletes it with its position.',
 } as const;

@@ -16,6 +16,7 @@ export default {
   needsRight: '此更改会删除消息，因此需要清除消息的权限。',
   positions_other:
     '消费者 {{consumers}} 并未在流的所有服务器上都有副本，因此可能丢失消费位置，进而跳过或重复投递消息。',
-  skips_other: '在 nats-server 2.11 上，消费者 {{consumers}} 可能跳过迁移停滞期间客户端请求过的消息。',
+  skips_other:
+    '消费者 {{consumers}} 如果已迁移到新的服务器，可能从头重新开始。在 nats-server 2.11 上，还可能跳过迁移停滞期间客户端请求过的消息。',
   expires: '消费者的不活跃时间达到其阈值后，服务器会将其连同消费位置一起删除。',
 } as const;
