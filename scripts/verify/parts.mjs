@@ -278,7 +278,7 @@ export const parts = {
   'service/memory': {
     what: 'The memory of the service over 20 minutes',
     ...checks('service/memory.check'),
-    load: 'busy',
+    load: 'alone',
   },
   'service/failures': {
     what: 'A burst of 100,000 failed messages: all are counted, listed within a second and kept across a kill (needs Linux)',
