@@ -72,8 +72,13 @@ export interface JudgedPlan extends Partial<
 
 export interface Planned {
   readonly plan: JudgedPlan;
-  /** `home`: the stream that has taken over the messages, if another can. */
-  readonly run: () => Promise<{ readonly outcome: Outcome; readonly home?: string }>;
+  readonly run: () => Promise<{
+    readonly outcome: Outcome;
+    /** The stream that has taken over the messages, if another can. */
+    readonly home?: string;
+    /** The consumers at risk according to the plan that cancelled the change. */
+    readonly alsoNamed?: NonNullable<Plan['losesPositions']>;
+  }>;
 }
 
 export interface Evidence {

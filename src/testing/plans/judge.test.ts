@@ -279,6 +279,19 @@ describe('kills', () => {
     expect([short(5), short(3)]).toEqual([expect.stringContaining('replayed'), null]);
   });
 
+  it('blames the kill if a restarted replica in memory on 2.10 refuses no more messages than the plan counted', () => {
+    const reason = (version: string, atMost: number) => {
+      const replicas = [{ messages: 7, lastSeq: 7 }, { server: 'n2' }];
+      const story = { scene: { storage: 'memory' }, kill: crash, plan: removes(0, atMost), replicas } as const;
+      const { after, ...evidence } = evidenceOf(edit({ max_msgs: 7, discard: 'new' }), story);
+      const reading = { ...after, config: { ...after.config, discard: 'new' } };
+      const loss = { kind: 'replica', consumer: null, server: 'n4', text: '' } as const;
+      return reasonOfKill({ ...evidence, version, before: reading, after: reading }, loss);
+    };
+    expect(reason('2.10.27', 3)).toContain('refused');
+    expect([reason('2.10.27', 2), reason('2.11.17', 3)]).toEqual([null, null]);
+  });
+
   it('blames the kill for what an interest stream drops while most replicas of a consumer in memory restart', () => {
     const reason = (settings: Settings, servers: string[], outcome: Outcome | null = null) => {
       const readers = [{ name: 'C', topic: null, ackPolicy: 'explicit', fates: [], settings }] as const;

@@ -138,9 +138,10 @@ function misconfigured(evidence: Evidence): readonly Breach[] {
   const isHandedOver = outcome?.kind === 'notVerified' && ['dataMissing', 'settingsLeft'].includes(outcome.reason);
   if (config === null || isHandedOver || (isHandover(wish) && outcome?.kind === 'failed')) return [];
   const isRunning = outcome?.kind === 'notVerified' && outcome.reason === 'running';
-  // A restarted server can hold a change up for good. Its temporary settings must then be noted for the finding.
+  // A restarted server, or a move without a leader, can hold a change up for good.
+  // Its temporary settings must then be noted for the finding.
   const isCalledOff = outcome?.kind === 'notVerified' && outcome.reason === 'calledOff';
-  const isHeldUp = (isRunning || isCalledOff) && kill !== null;
+  const isHeldUp = isCalledOff || (isRunning && kill !== null);
   if (isHeldUp && JSON.stringify(config['metadata'] ?? {}).includes('conclave.real-settings')) return [];
   const old = streamSettings(scene);
   const planned = { ...old, ...streamChangeOf(wish) };

@@ -33,6 +33,8 @@ export function reasonOfKill(evidence: Evidence, { kind, consumer, server, lastS
   const isCutToLimit = own !== undefined && limit > 0 && own.firstSeq > own.lastSeq - limit;
   if (kind === 'replica' && isOnKilled && isCutToLimit && scene.storage === 'memory' && scene.retention !== 'limits')
     return 'a restarted replica in memory replayed more messages than its limit';
+  if (kind === 'replica' && isOnKilled && own !== undefined && hasRefusedCounted(evidence, own.messages))
+    return 'a restarted replica in memory refused messages that the plan had counted';
   const isMostlyKilled = (name: string | null) =>
     isInMemory(scene, name) && holdersOf(before, name).filter((one) => kill.servers.includes(one)).length > 1;
   if (isMostlyKilled(consumer) && (isOnKilled || kind === 'messages')) return 'in memory on a majority of its servers';
@@ -72,6 +74,12 @@ function hasOnlyOwnRewound({ after }: Evidence, consumer: string | null, server?
       .map(({ delivered }) => ({ delivered, on: replica.server })),
   );
   return copies.length > 1 && copies.every(({ delivered, on }) => (delivered === 0) === (on === server));
+}
+
+/** On 2.10, a limit that discards new messages also applies to those with which a replica is filled again. */
+function hasRefusedCounted({ version, after, plan, case: scene }: Evidence, held: number): boolean {
+  const refuses = version.startsWith('2.10.') && scene.storage === 'memory' && after.config?.['discard'] === 'new';
+  return refuses && held < after.ids.length && after.ids.length - held <= Number(plan.removes?.atMost ?? 0);
 }
 
 /** Plans name this fault only for a stream that cannot spare a replica. The others are judged by themselves. */

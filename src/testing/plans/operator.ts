@@ -63,7 +63,7 @@ export async function planCase(
   const run = async () => {
     const outcome = await page.call('runCommand', plan);
     if (!outcome.ok) throw new Error(outcome.error.code);
-    return { outcome: await finish(plan, outcome.value) };
+    return finish(plan, outcome.value);
   };
   return { plan, run };
 }

@@ -62,9 +62,10 @@ async function play(
         const read = await oracle.read(known.case.name);
         const idsAfterPlan = read.failure === undefined ? read.ids : known.before.ids;
         working.push(application.runTraffic(traffic.signal));
-        const { outcome = null, home = known.case.name } = made.permit.kind === 'allowed' ? await run() : {};
+        const { outcome = null, home = known.case.name, alsoNamed } = made.permit.kind === 'allowed' ? await run() : {};
         const { ledger } = application;
-        return { ...known, idsAfterPlan, ledger, plan: made, outcome, home, planned, ended: Date.now() };
+        const shown = alsoNamed ? { ...made, losesPositions: [...(made.losesPositions ?? []), ...alsoNamed] } : made;
+        return { ...known, idsAfterPlan, ledger, plan: shown, outcome, home, planned, ended: Date.now() };
       } finally {
         faults.stopAwaiting(known.case.name);
       }

@@ -8,6 +8,7 @@ import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { Line } from '../../../scripts/nats-server/lines.mjs';
 import type { Outcome, Plan } from '../../domain/actions/commands/command';
 import { rescueAfter } from '../../domain/actions/rules/meta-rescue';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { CommandFactory, EngineDeps } from '../../engine/deps';
 import type { OpHandler } from '../../engine/serving/op-server';
 import type { EngineModule, ModuleContext } from '../../engine/session/module';
@@ -19,6 +20,7 @@ import { startTestPage } from '../engine/test-page';
 import { leaderlessLonger } from '../leaderless';
 import { account, servers, tagsOf } from './case';
 import { emptyStream } from './edits';
+import type { Planned } from './evidence';
 import { sharedRead } from './shared-read';
 
 export type PlanWorld = Awaited<ReturnType<typeof startWorld>>;
@@ -88,6 +90,8 @@ export async function openConclave(
       model: () => leaderlessLonger(deps.model(), rescueAfter),
     }));
   };
+  /** The moves that are being followed, by the subject that cancels each, with what a person would then be shown. */
+  const followed = new Map<string, { readonly stream: StreamKey; cancellation?: Plan }>();
   const deps: Partial<EngineDeps> = {
     commands: () => Promise.resolve(asManyOperators),
     openHandovers: asInService,
@@ -97,6 +101,9 @@ export async function openConclave(
       const change = dialled.value.change.bind(dialled.value);
       dialled.value.change = async (...sent) => {
         await beforeChange(JSON.stringify(sent[0]));
+        const move = followed.get(sent[0]);
+        if (move && commands)
+          move.cancellation = await commands.plan({ kind: 'streamCancelMove', stream: move.stream });
         return change(...sent);
       };
       return dialled;
@@ -114,13 +121,18 @@ export async function openConclave(
   if (!answer.ok) throw new Error(answer.error.code);
 
   /** Follows a change that goes on in the background to its outcome, and cancels a move that is leaderless, as a run does. */
-  async function finish(plan: Plan, outcome: Outcome): Promise<Outcome> {
+  async function finish(plan: Plan, outcome: Outcome): ReturnType<Planned['run']> {
     const isUnfinished = outcome.kind === 'notVerified' && ['running', 'leaderless'].includes(outcome.reason);
-    if (commands === undefined || !isUnfinished) return outcome;
+    if (commands === undefined || !isUnfinished) return { outcome };
+    const move = plan.command.kind === 'streamMove' ? { stream: plan.command.stream } : null;
+    const cancelSubject = move ? `$JS.API.ACCOUNT.STREAM.CANCEL_MOVE.${account}.${streamPlace(move.stream).name}` : '';
+    if (move) followed.set(cancelSubject, move);
     const deadline = Date.now() + backgroundFor;
     const last = await commands.finishStep(plan, outcome, () => Date.now() > deadline, {});
     // A run calls a move aborted once it has taken it back, but it was sent.
-    return last.kind === 'aborted' ? { kind: 'notVerified', reason: 'calledOff' } : last;
+    if (last.kind !== 'aborted') return { outcome: last };
+    const alsoNamed = followed.get(cancelSubject)?.cancellation?.losesPositions ?? [];
+    return { outcome: { kind: 'notVerified', reason: 'calledOff' }, alsoNamed };
   }
   let connected: Promise<ClientPage> | undefined;
   /** Connects as a user of the account too, which restores and handovers need. */
