@@ -7,6 +7,9 @@ import type { TestPage } from '../engine/test-page';
 import { account, domain, keysOf } from './case';
 import { streamNotFound, type OpenConclave, type PlanWorld } from './world';
 
+/** In ms. */
+const startWithin = 60_000;
+
 /** A page runs only a few jobs at a time. */
 const turns = new WeakMap<TestPage, Promise<unknown>>();
 
@@ -35,8 +38,17 @@ export async function backUpAndDelete({ insist }: PlanWorld, { page, client }: O
     if (last.report.kind !== 'restore' || last.report.outcome === null) throw new Error(JSON.stringify(last));
     return last.report.outcome;
   }
+  /** The stream has been deleted, so a person starts a restore again that was not sent for want of a connection. */
+  async function restoreOnceSent(plan: Plan): Promise<Outcome> {
+    const deadline = Date.now() + startWithin;
+    for (;;) {
+      const outcome = await restore(plan);
+      const isUnsent = outcome.kind === 'aborted' && outcome.reason === 'linkNotLive';
+      if (!isUnsent || Date.now() > deadline) return outcome;
+    }
+  }
   return {
     command: restoreCommand(read.facts, restoreDraftOf(read.facts), { account, domain }),
-    restore: (plan: Plan) => inTurn(page, () => restore(plan)),
+    restore: (plan: Plan) => inTurn(page, () => restoreOnceSent(plan)),
   };
 }
