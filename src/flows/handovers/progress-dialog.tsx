@@ -84,7 +84,7 @@ export function ProgressDialog({ title, handover, onPlanAnew, onClose }: Progres
             tone={tones[state]}
             title={t(`handovers:states.${isReturning && state === 'done' ? 'takenBack' : state}`)}
           >
-            {trouble !== null && <p className="text-text">{describeTrouble(t, trouble, streams)}</p>}
+            {trouble !== null && <p className="text-text">{describeTrouble(t, trouble, { ...handover, streams })}</p>}
             <p>{describeWhereabouts(t, handover, accountName)}</p>
           </Notice>
         </div>

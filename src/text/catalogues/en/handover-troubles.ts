@@ -21,6 +21,14 @@ export default {
   otherStream: 'Another stream has stored a recovered message, because it listens on the same subject.',
   tooManyStranded:
     'The old origin has stored more than 500,000 messages since the failover. Replay them from its Messages tab instead.',
-  differs:
-    'A replica of the copy lacks the message with sequence {{sequence}}, or has it with other contents. Cancel this run, and start again.',
+  differs: {
+    cancel:
+      'A replica of the copy lacks the message with sequence {{sequence}}, or has it with other contents. Cancel this run, and start again.',
+    return:
+      'A replica of {{to}} lacks the message with sequence {{sequence}}, or has it with other contents. Return to the old settings, and start again.',
+    copyAgain:
+      'A replica of {{to}} lacks the message with sequence {{sequence}}, or has it with other contents. If {{from}} is complete, delete {{to}} and resume, so that it is copied again.',
+    startedAgain:
+      '{{from}} has restarted and stored new messages from sequence {{sequence}}. {{to}} has other messages under those sequences, and will never get the new ones. Cancel this run, and save them before you fail over.',
+  },
 } as const;
