@@ -52,12 +52,23 @@ export function endOf(range: ComparedRange, windows: readonly (readonly Digested
 
 /** Proves that the copy has each message of the range, with its sequence, time, subject, headers and body. */
 export function compare(context: HandoverContext, comparison: CopyComparison): HandoverAttempt {
-  const { firstSeq, lastSeq } = comparison.original;
   return compareRange(context, comparison, (next, equal) => {
     context.note({ verifiedTo: next - 1 });
     tally(context, { verified: context.record.tally.verified + equal });
-    context.report(Math.max(0, next - firstSeq), lastSeq + 1 - firstSeq);
+    reportProgress(context, comparison.original, next);
   });
+}
+
+/** Repeats the comparison of what has been compared so far, and does not count those messages a second time. */
+export function compareAgain(context: HandoverContext, original: SeenStream, copy: SeenStream): HandoverAttempt {
+  const range = { from: Math.max(original.firstSeq, 1), to: Math.min(context.record.verifiedTo, original.lastSeq) };
+  return compareRange(context, { ...range, original, copy, withFollowers: true }, (next) => {
+    reportProgress(context, original, next);
+  });
+}
+
+function reportProgress({ report }: HandoverContext, { firstSeq, lastSeq }: SeenStream, next: number): void {
+  report(Math.max(0, next - firstSeq), lastSeq + 1 - firstSeq);
 }
 
 /**

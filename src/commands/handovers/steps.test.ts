@@ -1,7 +1,7 @@
 /** Single steps of a handover from `OLD` to `NEW`. A person can edit a stream while its run is stopped, and no step may undo that. */
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { localMs } from '../../domain/base/time';
+import { localMs, serverMs } from '../../domain/base/time';
 import type { JsonObject } from '../../domain/config/schema/write';
 import { conversionSteps, failoverSteps } from '../../domain/handovers/course';
 import type { HandoverStep } from '../../domain/handovers/handover';
@@ -18,7 +18,7 @@ import type { HandoverContext, Step } from './step';
 import { copyByMirror, deleteOriginal, detachMirror, openCopy, verifyCopy } from './stream-steps';
 import { reopen } from './take-back';
 
-type Planned = Record<'old' | 'wanted', JsonObject> & Partial<Pick<HandoverRecord, 'kind' | 'steps'>>;
+type Planned = Record<'old' | 'wanted', JsonObject> & Partial<Pick<HandoverRecord, 'kind' | 'steps' | 'verifiedTo'>>;
 
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 
@@ -32,7 +32,11 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
     },
     publish: () => Promise.resolve(err({ kind: 'silent' })),
     shortReplicas: () => Promise.resolve([]),
-  } as Pick<HandoverSite, 'request' | 'publish' | 'shortReplicas'> as HandoverSite;
+    digests({ place, from, to }) {
+      const held = world.messages?.[place.name]?.filter((seq) => seq >= from && seq <= to) ?? [];
+      return Promise.resolve(ok(held.map((seq) => ({ seq, time: serverMs(seq), bytes: 1, digest: seq }))));
+    },
+  } as Pick<HandoverSite, 'request' | 'publish' | 'shortReplicas' | 'digests'> as HandoverSite;
   let now = 0;
   const clock = {
     now: () => localMs(now),
@@ -42,8 +46,9 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
       return () => undefined;
     },
   };
-  const patience = { clock, signal: new AbortController().signal, ms: 1000 };
-  const { kind = 'convert', steps = conversionSteps('mirror', 1) } = planned;
+  const { signal } = new AbortController();
+  const patience = { clock, signal, ms: 1000 };
+  const { kind = 'convert', steps = conversionSteps('mirror', 1), verifiedTo = 0 } = planned;
   const record = {
     id: 'run',
     kind,
@@ -52,6 +57,7 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
     step: steps.findIndex((one) => one.name === name),
     old: JSON.stringify(planned.old),
     wanted: JSON.stringify(planned.wanted),
+    verifiedTo,
     lastSeq: 0,
     closedAt: null,
     consumers: [],
@@ -60,7 +66,8 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
   };
   const [from, to] = ['OLD', 'NEW'].map((stream) => new SiteStream(site, keyOf(stream), patience));
   const ignore = () => undefined;
-  const context = { record, from, to, note: ignore, report: ignore, save: () => Promise.resolve(ok(null)) };
+  const save = () => Promise.resolve(ok(null));
+  const context = { deps: { clock }, signal, record, from, to, note: ignore, report: ignore, save };
   return step(context as unknown as HandoverContext);
 }
 
@@ -118,6 +125,26 @@ it.for([copyByMirror, deleteCopy])('a mirror whose replica is not running gets i
   const leaderless = { ...mirror, ...edit, num_replicas: 2 };
   const streams = await take(step, 'mirror', { OLD: old, NEW: leaderless });
   expect(streams['NEW']).toEqual(leaderless);
+});
+
+describe('a copy that an earlier attempt has compared', () => {
+  const all = Array.from({ length: 20 }, (_, at) => at + 1);
+  const record = { old, wanted, verifiedTo: 20 };
+  const streams = () => ({ OLD: { ...old, ...edit }, NEW: { ...mirror, ...edit } });
+
+  it.for([
+    { copied: all, outcome: ok(null) },
+    { copied: all.filter((seq) => seq !== 7), outcome: err({ kind: 'differs', sequence: 7 }) },
+  ])('is compared again, because a person may have removed messages from it (%#)', async ({ copied, outcome }) => {
+    const world = { streams: streams(), messages: { OLD: all, NEW: copied } };
+    expect(await scriptedStep(verifyCopy, 'verify', record, world)).toEqual(outcome);
+  });
+
+  it('differs once the planned limit, which was sent to start its replica, has removed messages', async () => {
+    const world = { streams: streams(), messages: { OLD: all, NEW: all }, unstarted: ['NEW'] };
+    expect(await scriptedStep(copyByMirror, 'mirror', record, world)).toEqual(ok(null));
+    expect(await scriptedStep(verifyCopy, 'verify', record, world)).toEqual(err({ kind: 'differs', sequence: 1 }));
+  });
 });
 
 // A server that does not run its replica says that the stream is not found, and can respond before all others.

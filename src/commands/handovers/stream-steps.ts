@@ -19,7 +19,7 @@ import { streamReply } from '../../wire/ops/change';
 import { settingsReply } from '../../wire/ops/handover';
 import { getMessage } from '../messages/message';
 import { closeStream } from './close-stream';
-import { compare, compareFirstAgain, removeExtras } from './compare';
+import { compare, compareAgain, compareFirstAgain, removeExtras } from './compare';
 import { holdConsumers, reserveConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
 import { endsWithInterest, giveFinalSettings } from './final-settings';
@@ -93,14 +93,21 @@ async function compareRest(
   return compared.ok ? copy : compared;
 }
 
+/** Since an earlier attempt, a person or {@link startReplicas} may have removed messages from the copy. */
+async function compareAll(context: HandoverContext, original: SeenStream): HandoverAttempt<SeenStream> {
+  const copy = await caughtUp(context, original);
+  const compared = copy.ok ? await compareAgain(context, original, copy.value) : copy;
+  return compared.ok ? compareRest(context, original, true) : compared;
+}
+
 export const verifyCopy: Step = async (context) => {
   const [settled, original] = [await context.to.settled(), await context.from.look()];
   if (!settled.ok) return settled;
   if (!original.ok) return original;
-  let compared = await compareRest(context, original.value, true);
+  let compared = await compareAll(context, original.value);
   // The leader also reports a replica as current that its server does not run.
   if (!compared.ok && compared.error.kind === 'unread' && (await startReplicas(context)))
-    compared = await compareRest(context, original.value, true);
+    compared = await compareAll(context, original.value);
   return compared.ok ? done : compared;
 };
 

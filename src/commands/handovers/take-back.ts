@@ -9,7 +9,7 @@ import { settingsOfLeg, type Step } from './step';
 
 /**
  * Lets applications use the stream that gives again, and sets the handover back to the start of its leg. The copy
- * stays, so that resuming does not begin from nothing.
+ * stays, so that resuming does not copy all messages again.
  */
 export const reopen: Step = async (context) => {
   const { from, to, record } = context;

@@ -106,6 +106,11 @@ describe('under traffic', { timeout: 300_000 }, () => {
       state: 'stopped',
       trouble: { kind: 'differs', sequence: 100 },
     });
+    // The comparison has passed this message before it stopped.
+    await ask(client, `STREAM.MSG.DELETE.${conversion.next.stream}`, { seq: 50 });
+    await conversion.delete(client, 100);
+    await lab.control(saved.id, 'resume');
+    expect(await lab.rest(saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'differs', sequence: 50 } });
     await lab.control(saved.id, 'takeBack');
     await conversion.judge(await lab.rest(saved.id), plan);
   });

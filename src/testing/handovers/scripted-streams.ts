@@ -1,4 +1,4 @@
-/** Empty streams that respond to the requests of a handover as servers do. */
+/** Streams that respond to the requests of a handover as servers do. */
 import type { JsonObject } from '../../domain/config/schema/write';
 import { textsIn } from '../../domain/handovers/settings';
 
@@ -6,6 +6,8 @@ import { textsIn } from '../../domain/handovers/settings';
 export interface ScriptedStreams {
   /** The settings of each, by name. */
   readonly streams: Record<string, JsonObject>;
+  /** The sequences of the messages in each. Other streams are empty. An update applies `max_msgs`. */
+  readonly messages?: Record<string, readonly number[]>;
   /** The last settings of those that have been deleted. */
   deleted?: Record<string, JsonObject>;
   /** Until they are updated, these have no leader. */
@@ -52,10 +54,12 @@ export function respond(
   }
   if (verb === 'UPDATE') {
     streams[name] = sent;
+    if (world.messages?.[name]) world.messages[name] = world.messages[name].slice(-Number(sent['max_msgs']));
     for (const list of ['leaderless', 'unstarted'] as const)
       world[list] = world[list]?.filter((one) => one !== name) ?? [];
   }
   const cluster = world.leaderless?.includes(name) ? {} : { leader: 'n1' };
-  const state = { messages: 0, bytes: 0, first_seq: 0, last_seq: 0 };
+  const held = world.messages?.[name] ?? [];
+  const state = { messages: held.length, bytes: 0, first_seq: held[0] ?? 0, last_seq: held.at(-1) ?? 0 };
   return { config: streams[name] ?? config, state, cluster };
 }
