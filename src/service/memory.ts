@@ -1,7 +1,10 @@
 import { getHeapSpaceStatistics, setFlagsFromString } from 'node:v8';
 
+const mebibyte = 1024 * 1024;
 /** Gaps between objects are closed while they take more than this share of the heap, and more than these bytes. */
-const maxGaps = { share: 0.08, bytes: 8 * 1024 * 1024 };
+const maxGaps = { share: 0.08, bytes: 8 * mebibyte };
+/** In a heap of more bytes, gaps open again as soon as they are closed, and closing them in bursts takes more memory. */
+const largeHeap = 96 * mebibyte;
 /** Garbage fills them before the next collection, which is what closes them. */
 const closingSeconds = 30;
 
@@ -12,6 +15,9 @@ const closingSeconds = 30;
 export function keepHeapSmall(): void {
   setFlagsFromString('--heap-growing-percent=10');
   setFlagsFromString('--semi-space-growth-factor=1');
+  // These two compilers keep machine code for functions that run only now and then. Hot code is still optimised.
+  setFlagsFromString('--no-sparkplug');
+  setFlagsFromString('--no-maglev');
   closeGaps();
 }
 
@@ -19,12 +25,12 @@ export function keepHeapSmall(): void {
 function closeGaps(): void {
   let secondsLeft = 0;
   setInterval(() => {
-    const hasGaps = getHeapSpaceStatistics().some(
+    const isDue = getHeapSpaceStatistics().some(
       ({ space_name: name, space_size: size, space_used_size: used }) =>
-        name === 'old_space' && size - used > Math.max(maxGaps.bytes, maxGaps.share * size),
+        name === 'old_space' && (size > largeHeap || size - used > Math.max(maxGaps.bytes, maxGaps.share * size)),
     );
-    if (!hasGaps && secondsLeft === 0) return;
-    secondsLeft = hasGaps ? closingSeconds : secondsLeft - 1;
+    if (!isDue && secondsLeft === 0) return;
+    secondsLeft = isDue ? closingSeconds : secondsLeft - 1;
     setFlagsFromString(secondsLeft > 0 ? '--optimize-for-size' : '--no-optimize-for-size');
   }, 1000).unref();
 }
