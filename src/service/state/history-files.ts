@@ -17,7 +17,7 @@ export class HistoryFiles {
   readonly #warn: (text: string) => void;
   readonly #serial = new Serial();
   /** The latest content by path, in the order of writing. What could not be written waits for the next write. */
-  readonly #unwritten = new Map<string, string>();
+  readonly #unwritten = new Map<string, readonly string[]>();
   #isFailing = false;
 
   constructor(folder: string, warn: (text: string) => void) {
@@ -34,7 +34,7 @@ export class HistoryFiles {
     };
     return this.#serial
       .run(async () => {
-        const text = this.#unwritten.get(path) ?? (await unlessMissing(readFile(path, 'utf8')));
+        const text = this.#unwritten.get(path)?.join('') ?? (await unlessMissing(readFile(path, 'utf8')));
         if (text === null) return null;
         const content = decodePart(part, text);
         if (content.ok) return content.value;

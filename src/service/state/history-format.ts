@@ -29,25 +29,38 @@ export interface HistoryContent<Head, Item> {
 
 export const mebibyte = 1024 * 1024;
 
-/** JSON, with one item on each line. */
+/** Short lines are joined up to about this many characters, so that they take few writes. */
+const pieceLength = 64 * 1024;
+
+/** JSON, with one item on each line. It comes in pieces, because joining and writing one text would copy all of it three times. */
 export function encodePart<Head, Item>(
   { maxBytes }: HistoryPart<Head, Item>,
   head: Head,
   items: Iterable<Item>,
-): string {
+): readonly string[] {
   const [opening, closing] = [
     `{"version":${String(historyVersion)},"head":${JSON.stringify(head)},"items":[\n`,
     '\n]}\n',
   ];
-  const lines: string[] = [];
+  const pieces: string[] = [];
+  let pending = { texts: [opening], length: 0 };
+  let separator = '';
   let room = maxBytes - Buffer.byteLength(opening + closing);
   for (const item of items) {
     const line = JSON.stringify(item);
     room -= Buffer.byteLength(line) + 2;
     if (room < 0) break;
-    lines.push(line);
+    pending.texts.push(separator);
+    separator = ',\n';
+    pending.length += line.length;
+    if (pending.length < pieceLength) {
+      pending.texts.push(line);
+    } else {
+      pieces.push(pending.texts.join(''), line);
+      pending = { texts: [], length: 0 };
+    }
   }
-  return opening + lines.join(',\n') + closing;
+  return [...pieces, pending.texts.join('') + closing];
 }
 
 export function decodePart<Head, Item>(
