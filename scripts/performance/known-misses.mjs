@@ -39,7 +39,7 @@ export const knownMisses = {
   'memory of the service, 10,000 streams': {
     upTo: { max: 315 },
     what: 'The resident memory of the service with 10,000 streams',
-    why: 'The peak has been between 282 and 322 MiB. It is highest when the service shares its cores with other work.',
+    why: 'It stays near 300 MiB, and single minutes reach about 315 MiB. The code of Node itself takes about 60 MiB of that.',
   },
   'thirty pages publish such messages: the reads of another tenant': {
     upTo: { max: 1000 },
