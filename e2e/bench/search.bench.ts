@@ -16,6 +16,8 @@ let world: World;
 /** The client port of the stream's server, which the CLI and the service use. */
 let url: string;
 test.beforeAll(async () => {
+  // Its first use builds it, which must not count as its time.
+  await ensureNatsCli();
   world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
   const leader = await fillBigStream(world);
   const server = world.cluster.servers.find(({ name }) => name === leader)!;

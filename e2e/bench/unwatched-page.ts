@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { on, once } from 'node:events';
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,11 +10,21 @@ import { waitFor } from '../../scripts/cluster/wait.mjs';
 export interface UnwatchedPage {
   /** Runs a function in the page. It can use nothing from around it. */
   run<Args extends readonly string[], Value>(act: (...args: Args) => Promise<Value>, ...args: Args): Promise<Value>;
+  /** Presses and releases the key of one character. */
+  type(character: string): Promise<void>;
+  /** Resolves with Chromium's trace of these categories while `act` ran. */
+  trace(categories: readonly string[], act: () => Promise<void>): Promise<Buffer>;
+  /** Attaches Playwright again while `use` runs. */
+  watch(use: (page: Page) => Promise<void>): Promise<void>;
   close(): Promise<void>;
 }
 
-interface Evaluated<Value> {
-  readonly result: { readonly result: { readonly value: Value }; readonly exceptionDetails?: unknown };
+interface DevToolsMessage {
+  readonly id?: number;
+  readonly method?: string;
+  readonly params?: { readonly value?: readonly unknown[] };
+  readonly result?: { readonly result?: { readonly value: unknown }; readonly exceptionDetails?: unknown };
+  readonly error?: unknown;
 }
 
 /**
@@ -35,34 +45,75 @@ export async function openUnwatched(prepare: (page: Page) => Promise<void>): Pro
     rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
   };
   try {
-    const socket = await prepared(join(profile, 'DevToolsActivePort'), prepare);
-    return { run: (act, ...values) => evaluate(socket, `(${String(act)})(...${JSON.stringify(values)})`), close };
+    const host = await hostOf(join(profile, 'DevToolsActivePort'));
+    const watch = (use: (page: Page) => Promise<void>) => attached(host, use).then(() => undefined);
+    const socket = new WebSocket(`ws://${host}/devtools/page/${await attached(host, prepare)}`);
+    await once(socket, 'open');
+    // The end of the browser resets the connection.
+    socket.on('error', () => undefined);
+    return {
+      run: (act, ...values) => evaluate(socket, `(${String(act)})(...${JSON.stringify(values)})`),
+      async type(key) {
+        await send(socket, 'Input.dispatchKeyEvent', { type: 'keyDown', key, text: key });
+        await send(socket, 'Input.dispatchKeyEvent', { type: 'keyUp', key });
+      },
+      trace: (categories, act) => traced(socket, categories, act),
+      watch,
+      close,
+    };
   } catch (error) {
     await close();
     throw error;
   }
 }
 
-async function prepared(portFile: string, prepare: (page: Page) => Promise<void>): Promise<WebSocket> {
+async function hostOf(portFile: string): Promise<string> {
   const port = () => (existsSync(portFile) ? /^(\d+)\n/.exec(readFileSync(portFile, 'utf8'))?.[1] : undefined);
-  await waitFor(() => port() !== undefined, { what: 'the browser' });
-  const host = `127.0.0.1:${port() ?? ''}`;
+  return `127.0.0.1:${await waitFor(port, { what: 'the browser' })}`;
+}
+
+/** Lets Playwright use the browser's only page. Resolves with that page's id. */
+async function attached(host: string, use: (page: Page) => Promise<void>): Promise<string> {
   const browser = await chromium.connectOverCDP(`http://${host}`);
-  const context = browser.contexts()[0]!;
-  const page = await context.newPage();
-  await prepare(page);
-  const { targetInfo } = await (await context.newCDPSession(page)).send('Target.getTargetInfo');
-  await browser.close();
-  const socket = new WebSocket(`ws://${host}/devtools/page/${targetInfo.targetId}`);
-  await once(socket, 'open');
-  // The end of the browser resets the connection.
-  return socket.on('error', () => undefined);
+  try {
+    const context = browser.contexts()[0]!;
+    const page = context.pages()[0] ?? (await context.waitForEvent('page'));
+    await use(page);
+    const { targetInfo } = await (await context.newCDPSession(page)).send('Target.getTargetInfo');
+    return targetInfo.targetId;
+  } finally {
+    await browser.close();
+  }
+}
+
+let lastId = 0;
+
+/** Sends a command, and passes on the events that follow it until `isLast` accepts a message. By default that is the reply. */
+async function send(socket: WebSocket, method: string, params: object, isLast?: (message: DevToolsMessage) => boolean) {
+  const id = (lastId += 1);
+  const messages = on(socket, 'message', { close: ['close'] });
+  socket.send(JSON.stringify({ id, method, params }));
+  for await (const [data] of messages) {
+    const message = JSON.parse(String(data)) as DevToolsMessage;
+    const fault = message.id === id ? (message.error ?? message.result?.exceptionDetails) : undefined;
+    if (fault !== undefined) throw new Error(JSON.stringify(fault));
+    if (isLast?.(message) ?? message.id === id) return message;
+  }
+  throw new Error(`The browser has ended during ${method}`);
 }
 
 async function evaluate<Value>(socket: WebSocket, expression: string): Promise<Value> {
-  const params = { expression, awaitPromise: true, returnByValue: true };
-  socket.send(JSON.stringify({ id: 1, method: 'Runtime.evaluate', params }));
-  const { result } = JSON.parse(String((await once(socket, 'message'))[0])) as Evaluated<Value>;
-  if (result.exceptionDetails !== undefined) throw new Error(JSON.stringify(result.exceptionDetails));
-  return result.result.value;
+  const { result } = await send(socket, 'Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true });
+  return result?.result?.value as Value;
+}
+
+async function traced(socket: WebSocket, categories: readonly string[], act: () => Promise<void>): Promise<Buffer> {
+  await send(socket, 'Tracing.start', { categories: categories.join() });
+  await act();
+  const batches: (readonly unknown[])[] = [];
+  await send(socket, 'Tracing.end', {}, ({ method, params }) => {
+    if (method === 'Tracing.dataCollected') batches.push(params?.value ?? []);
+    return method === 'Tracing.tracingComplete';
+  });
+  return Buffer.from(JSON.stringify({ traceEvents: batches.flat() }));
 }

@@ -1,7 +1,7 @@
 /** A watch on `>` while 100,000 messages a second are published. */
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import type { Browser, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { newestLine } from '../../../scripts/nats-server/lines.mjs';
 import type { JobUpdate } from '../../../src/domain/account/client-queries';
@@ -10,6 +10,7 @@ import type { SubjectWatchReport } from '../../../src/domain/live-subjects/watch
 import { Codec } from '../../../src/engine/codec';
 import { excessOf, forWork, report, type Limit } from '../../../src/testing/bench-results';
 import { mainThreadTasks } from '../../bench/trace';
+import { openUnwatched } from '../../bench/unwatched-page';
 import { openDemo, waitForOverview } from '../../support/console';
 import { bearer } from '../../support/frame-tokens';
 import { openFromPalette, startWatching, watchCounts } from '../../support/live-subjects';
@@ -37,30 +38,50 @@ async function floodAtFullRate(cluster: Cluster) {
   expect(rate).toBeGreaterThan(0.95 * floodRate);
 }
 
-/** Floods the page's watch, and types into its filter meanwhile. */
-async function expectPageKeepsUp(browser: Browser, page: Page, cluster: Cluster) {
-  await startWatching(page);
-  const states = await page.getByTestId('answered').evaluateHandle((chip) => {
-    const seen = new Set([chip.dataset['state']]);
-    new MutationObserver(() => seen.add(chip.dataset['state'])).observe(chip, { attributes: true });
-    return seen;
-  });
-  await browser.startTracing(page, { categories: ['toplevel', 'disabled-by-default-devtools.timeline'] });
-  const flooding = floodAtFullRate(cluster);
-  const keys: number[] = [];
-  await expect(page.locator('[data-count="displaced"]')).toBeVisible({ timeout: floodSeconds * 1000 });
-  await page.getByLabel('Filter by text').focus();
-  for (const key of 'readings.1') {
-    const start = performance.now();
-    await page.keyboard.press(key);
-    await page.evaluate(() => new Promise(requestAnimationFrame));
-    keys.push(performance.now() - start);
-  }
-  await flooding;
-  expectTimes('tasks of the page', mainThreadTasks(await browser.stopTracing()), forWork({ max: 100 }));
-  expectTimes('from a key to the next frame', keys, forWork({ max: 300 }));
-  expect(await states.evaluate((seen) => [...seen]), 'all servers were in time').toEqual(['ok']);
+/** Runs in the page. Notes in an attribute each state that the count of responding servers takes. */
+function noteStates(chip: HTMLElement) {
+  const seen = new Set<string | undefined>();
+  const note = () => document.body.setAttribute('data-seen', [...seen.add(chip.dataset['state'])].join());
+  new MutationObserver(note).observe(chip, { attributes: true });
+  note();
+}
 
+/** Runs in the page. */
+function listState(): Promise<string> {
+  const isFull = document.querySelector('[data-count="displaced"]') !== null;
+  return Promise.resolve(isFull ? 'full' : document.querySelector('[data-testid="watch-status"]')!.textContent);
+}
+
+/** Floods the watch that `open` prepares, and types into its filter meanwhile. */
+async function expectPageKeepsUp(cluster: Cluster, open: (page: Page) => Promise<void>) {
+  const unwatched = await openUnwatched(async (page) => {
+    await open(page);
+    await startWatching(page);
+    await page.getByTestId('answered').evaluate(noteStates);
+    await page.getByLabel('Filter by text').focus();
+  });
+  afterServices(() => unwatched.close());
+  const keys: number[] = [];
+  const typeIntoFullList = async () => {
+    await expect.poll(() => unwatched.run(listState), { timeout: floodSeconds * 1000 }).toBe('full');
+    for (const key of 'readings.1') {
+      const start = performance.now();
+      await unwatched.type(key);
+      await unwatched.run(() => new Promise(requestAnimationFrame));
+      keys.push(performance.now() - start);
+    }
+  };
+  const trace = await unwatched.trace(['toplevel', 'disabled-by-default-devtools.timeline'], async () => {
+    await Promise.all([floodAtFullRate(cluster), typeIntoFullList()]);
+  });
+  expectTimes('tasks of the page', mainThreadTasks(trace), forWork({ max: 100 }));
+  expectTimes('from a key to the next frame', keys, forWork({ max: 300 }));
+  await unwatched.watch((page) => expectAllCounted(page, cluster));
+}
+
+async function expectAllCounted(page: Page, cluster: Cluster) {
+  await expect(page.getByLabel('Filter by text')).toHaveValue('readings.1');
+  await expect(page.locator('body'), 'all servers were in time').toHaveAttribute('data-seen', 'ok');
   // The account has other traffic too, so the servers say what the watch should have received.
   await expect(async () => {
     expect([(await watchCounts(page)).received]).toEqual(await sentToWatches(cluster));
@@ -105,22 +126,25 @@ async function startTenants() {
   return world;
 }
 
-test('a flooded watch without the service', async ({ browser, page }) => {
+test('a flooded watch without the service', async () => {
   const world = await startWorld({ fill: false, names: ['n1', 'n2', 'n3'] });
   afterServices(() => world.dispose());
-  await openDemo(page, world);
-  await openFromPalette(page, 'watch >', 'Watch >');
-  await addConnection(page, 'APP', world.cluster.logins.app);
-  await expectPageKeepsUp(browser, page, world.cluster);
+  await expectPageKeepsUp(world.cluster, async (page) => {
+    await openDemo(page, world);
+    await openFromPalette(page, 'watch >', 'Watch >');
+    await addConnection(page, 'APP', world.cluster.logins.app);
+  });
 });
 
-test('a flooded watch through the service', async ({ browser, page }) => {
+test('a flooded watch through the service', async () => {
   const world = await startTenants();
-  await page.goto(world.service.address);
-  await waitForOverview(page);
-  await openFromPalette(page, 'watch >', 'Watch >');
-  await page.getByRole('combobox', { name: 'Account' }).selectOption(alpha.account);
-  await besideOthers(world, () => expectPageKeepsUp(browser, page, world.cluster));
+  const open = async (page: Page) => {
+    await page.goto(world.service.address);
+    await waitForOverview(page);
+    await openFromPalette(page, 'watch >', 'Watch >');
+    await page.getByRole('combobox', { name: 'Account' }).selectOption(alpha.account);
+  };
+  await besideOthers(world, () => expectPageKeepsUp(world.cluster, open));
 });
 
 test('a tenant with as many flooded watches as its budget allows', async () => {
