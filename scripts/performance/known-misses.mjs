@@ -34,7 +34,7 @@ export const knownMisses = {
   'a million messages, page: save against the CLI': {
     upTo: { median: 3.5 },
     what: 'Saving at full speed in page-only mode, as a multiple of the CLI',
-    why: 'It lies between 2.7 and 3.2. The server needs twice the time of the CLI to send the messages to a browser.',
+    why: 'It lies between 2.7 and 3.5. The server needs twice the time of the CLI to send the messages to a browser.',
   },
   'memory of the service, 10,000 streams': {
     upTo: { max: 315 },
