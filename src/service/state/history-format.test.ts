@@ -4,13 +4,13 @@ import { encodePart, mebibyte } from './history-format';
 
 const part = { name: 'texts', maxBytes: 8 * mebibyte, head: v.null(), item: v.string() };
 const long = 'x'.repeat(mebibyte);
-const many = Array.from({ length: 20_000 }, (_, index) => `line ${index} 流`);
+const shortItems = Array.from({ length: 20_000 }, (_, index) => `line ${index} 流`);
 
 it.for([
   { what: 'no items', items: [] },
   { what: 'one short item', items: ['a'] },
   { what: 'only long items', items: [long, long] },
-  { what: 'short items around a long one', items: [...many, long, ...many] },
+  { what: 'short items around a long one', items: [...shortItems, long, ...shortItems] },
 ])('writes $what in a few pieces, none longer than the longest line', ({ items }) => {
   const pieces = encodePart(part, null, items);
   const lines = items.map((item) => JSON.stringify(item)).join(',\n');
