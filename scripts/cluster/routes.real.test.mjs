@@ -2,11 +2,12 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:net';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { describeLines } from '../nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../nats-server/ensure.mjs';
 import { newestLine } from '../nats-server/lines.mjs';
 import { startCluster } from './cluster.mjs';
+import { ServerProcess } from './server-process.mjs';
 import { waitFor } from './wait.mjs';
 
 const names = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -44,6 +45,19 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
       { what: `all routes but ${missing.join(', ') || 'none'}` },
     );
 
+  /**
+   * How many connections a server reported each time that the wait asked. A later count could be lower, because two servers
+   * that dial each other at once can both close one as a duplicate, and then dial again.
+   * @param {string} name
+   */
+  const connectionsSeenUntilHealthy = async (name) => {
+    const monitor = vi.spyOn(ServerProcess.prototype, 'monitor');
+    await cluster.waitUntilHealthy();
+    const replies = monitor.mock.settledResults.map(({ value }) => value);
+    monitor.mockRestore();
+    return replies.filter((reply) => reply?.routes && reply.server_name === name).map(({ routes }) => routes.length);
+  };
+
   test('a cut route is missing at both ends, even after a server restarts and redials', async () => {
     await untilMissing();
     cluster.cutRoute('n1', 'n4');
@@ -60,16 +74,13 @@ describeLines('2.11')('nats-server %s with a relay for each route', (line) => {
   test('a cluster is healthy only once every route that is not cut has all its connections', async () => {
     const leader = await cluster.waitForMetaLeader();
     const [a = '', b = ''] = names.filter((name) => name !== leader);
-    const connections = async () => (await cluster.monitor(a, '/routez')).num_routes;
     // Three pooled connections to each other server, and one for the system account.
     const perRoute = 4;
     cluster.cutRoute(a, b);
     await untilMissing(`${a} ${b}`);
-    await cluster.waitUntilHealthy();
-    expect(await connections()).toBe(3 * perRoute);
+    expect(await connectionsSeenUntilHealthy(a)).toContain(3 * perRoute);
     cluster.joinRoute(a, b);
-    await cluster.waitUntilHealthy();
-    expect(await connections()).toBe(4 * perRoute);
+    expect(await connectionsSeenUntilHealthy(a)).toContain(4 * perRoute);
   });
 
   test('an added server gets relays, which are removed with it', async () => {
