@@ -10,7 +10,7 @@ const conversion = { kind: 'convert', steps, step: 1, isReturning: false, stream
 it.for([
   { run: conversion, advice: 'Cancel this run, and start again.' },
   { run: { ...conversion, step: secondCopy }, advice: 'Return to the old settings' },
-  { run: { ...conversion, step: secondCopy, isReturning: true }, advice: 'If A is complete, delete B and resume' },
+  { run: { ...conversion, step: secondCopy, isReturning: true }, advice: 'To finish by hand, give up this run.' },
   { run: { ...conversion, kind: 'failOver', steps: failoverSteps(true) }, advice: 'A has restarted' },
 ] as const)('says "$advice" about a copy that differs', async ({ run, advice }) => {
   const text = describeTrouble(await englishTranslator(), { kind: 'differs', sequence: 1200 }, run);

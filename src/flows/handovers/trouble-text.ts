@@ -24,6 +24,6 @@ export function describeTrouble(t: Translate, trouble: StartRefusal | OpError, r
 /** The advice must name a control that the run offers. A failover finds a difference only after its origin has restarted. */
 function differenceIn(run: StoppedRun | undefined) {
   if (run?.kind === 'failOver') return 'startedAgain';
-  if (run?.isReturning) return 'copyAgain';
+  if (run?.isReturning) return 'giveUp';
   return run && currentLeg(run) > 0 ? 'return' : 'cancel';
 }

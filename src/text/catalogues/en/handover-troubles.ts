@@ -26,8 +26,8 @@ export default {
       'A replica of the copy lacks the message with sequence {{sequence}}, or has it with other contents. Cancel this run, and start again.',
     return:
       'A replica of {{to}} lacks the message with sequence {{sequence}}, or has it with other contents. Return to the old settings, and start again.',
-    copyAgain:
-      'A replica of {{to}} lacks the message with sequence {{sequence}}, or has it with other contents. If {{from}} is complete, delete {{to}} and resume, so that it is copied again.',
+    giveUp:
+      'A replica of {{to}} lacks the message with sequence {{sequence}}, or has it with other contents. One possible cause is that {{from}} holds more than the old limits allow. Conclave deletes neither stream. To finish by hand, give up this run.',
     startedAgain:
       '{{from}} has restarted and stored new messages from sequence {{sequence}}. {{to}} has other messages under those sequences, and will never get the new ones. Cancel this run, and save them before you fail over.',
   },
