@@ -40,6 +40,7 @@ export type AccountQueryFailure =
         | SubjectRefusal
         | LiveSubjectRefusal
         | 'rollupUnconfirmed'
+        | 'wouldDisplace'
         | 'replacementUnconfirmed';
     }
   /** A name cannot be used in a subject. */

@@ -45,6 +45,8 @@ export default {
     replacementUnconfirmed: 'Nothing was sent: an object with this name exists, and replacing it was not confirmed.',
     rollupUnconfirmed:
       'Nothing was sent: this message would purge others, which was not confirmed for the stream as it is now. Publish it again.',
+    wouldDisplace:
+      'The stream is at a limit, and one more message could push out one that a consumer still needs. Let the consumers catch up, or raise the limit.',
     auditNotTaken:
       'Nothing was sent: this installation requires an audit record, and the audit stream did not accept it. Check that stream and the permission to publish to it.',
     auditNotSaved:

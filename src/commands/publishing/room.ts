@@ -1,0 +1,50 @@
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
+import { readStreamConfig } from '../../domain/config/stream/wire';
+import { canDisplace, roomFor, type Addition, type SubjectFill } from '../../domain/publishing/room';
+import { ok } from '../../lib/result';
+import { streamInfoReply } from '../../wire/ops/stream-info';
+import { isRefusal, requestStreamInfo, type Queried } from '../account/api-request';
+import { countMatching, requestMessageHead } from '../asset-preflight';
+import type { PipelineDeps } from '../deps';
+import { listConsumerStates } from '../stored-messages';
+
+export const wouldDisplace: AccountQueryFailure = { kind: 'notSent', reason: 'wouldDisplace' };
+
+/** Each takes two requests. */
+const maxCountedSubjects = 32;
+
+/**
+ * Asks the leaders how many of these messages, from the first on, displace nothing that a consumer needs. Earlier
+ * messages must have been acknowledged. If only some fit, publish those and ask again: none means `wouldDisplace`.
+ */
+export async function readRoom(deps: PipelineDeps, stream: StreamKey, additions: readonly Addition[]): Queried<number> {
+  const place = streamPlace(stream);
+  const info = await requestStreamInfo(deps, place, streamInfoReply);
+  if (!info.ok) return info;
+  const { stored } = info.value;
+  const { config } = readStreamConfig(info.value.config);
+  if (!canDisplace(config)) return ok(additions.length);
+  // Far from its limits, a stream has room whatever its consumers need.
+  const whateverIsNeeded = roomFor({ config, stored, consumers: [] }, additions);
+  if (whateverIsNeeded === additions.length) return ok(whateverIsNeeded);
+  const consumers = await listConsumerStates(deps, place);
+  if (!consumers.ok) return consumers;
+  const fill = { config, stored, consumers: consumers.value };
+  const room = roomFor(fill, additions);
+  if (room > 0 || config.maxMsgsPerSubject === 'unlimited') return ok(room);
+  const subjects = new Map<string, SubjectFill>();
+  for (const subject of new Set(additions.slice(0, maxCountedSubjects).map((one) => one.subject))) {
+    const read = await readSubject(deps, place, subject);
+    if (!read.ok) return read;
+    subjects.set(subject, read.value);
+  }
+  return ok(roomFor({ ...fill, subjects }, additions));
+}
+
+async function readSubject(deps: PipelineDeps, place: StreamAddress, subject: string): Queried<SubjectFill> {
+  const first = await requestMessageHead(deps, place, JSON.stringify({ seq: 1, next_by_subj: subject }));
+  if (!first.ok) return isRefusal(first.error, 'messageNotFound') ? ok({ messages: 0, firstSeq: null }) : first;
+  const messages = await countMatching(deps, place, subject);
+  return messages.ok ? ok({ messages: messages.value ?? Infinity, firstSeq: first.value.sequence }) : messages;
+}
