@@ -5,7 +5,7 @@ import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import type { JobRequest } from '../../domain/account/client-queries';
 import { entryOf } from '../../domain/buckets/object-entry';
 import { auditLines } from '../../domain/actions/audit/entry';
-import { consumerKey, consumerName, serverName } from '../../domain/base/ids';
+import { accountId, consumerKey, consumerName, serverName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
 import { ended, follow, type ClientPage } from '../../testing/engine/client-page';
 import { appStream, publicationTo, writingWorld } from '../../testing/engine/writing-world';
@@ -100,6 +100,68 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
     const straying = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject: 'NEAR.{{n}}' } });
     expect(straying).toMatchObject({ end: { failure: { reason: 'foreignSubject' } }, report: { sent: 1 } });
     expect(service.getReceived()).toBe(0);
+  });
+
+  it('what is published reaches a stream that is fed by republish', async () => {
+    await world.create('FED');
+    await world.publish('FED', 1);
+    await world.create('FEEDING', { republish: { src: 'FEEDING.>', dest: 'FED.>' } });
+    await world.publish('FEEDING', 1);
+    await expect.poll(() => world.messagesIn('FED')).toBe(2);
+    const client = await world.open('FEEDING');
+    const stream = appStream('FEEDING');
+    await client.value('publish', { stream, publication: publicationTo('FEEDING.a') });
+    await finish(client, { kind: 'publishMany', args: { ...series, stream, subject: 'FEEDING.a' } });
+    await expect.poll(() => world.messagesIn('FED')).toBe(23);
+  });
+
+  it.each([
+    ['FULL', { max_msgs: 10 }],
+    ['DEEP', { max_msgs_per_subject: 10 }],
+  ])('publishing to %s stops before it displaces a message that a consumer needs', async (name, limit) => {
+    await world.create(name, limit);
+    await addConsumer(name, 'C', 'explicit');
+    await world.publish(name, 7);
+    const client = await world.open(name);
+    const [stream, subject] = [appStream(name), `${name}.x`];
+    const job = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject } });
+    const publication = publicationTo(subject);
+    const one = await client.ask('publish', { stream, publication });
+    const request = await client.ask('request', { account: accountId('APP'), ...publication, wait: 20_000 });
+
+    const reader = await world.outside().jetstream().consumers.get(name, 'C');
+    const first = await reader.next();
+    expect(first?.seq).toBe(1);
+    const error = { reason: 'wouldDisplace' };
+    expect(job).toMatchObject({ end: { failure: error }, report: { sent: 3, stored: 3, next: 4 } });
+    expect([one, request]).toMatchObject([{ error }, { error }]);
+
+    await first?.ackAck();
+    await expect.poll(async () => (await reader.info()).num_ack_pending).toBe(0);
+    expect(await client.value('publish', { stream, publication })).toMatchObject({ sequence: 11 });
+  });
+
+  it.runIf(isAtLeast(line, 2, 14))('a pending schedule is not cancelled by a message on its subject', async () => {
+    await world.create('DUE', { allow_msg_schedules: true });
+    await world.publish('DUE', 1);
+    const client = await world.open('DUE');
+    const stream = appStream('DUE');
+    const schedule = publicationTo('DUE.3', [
+      ['Nats-Schedule', '@every 1s'],
+      ['Nats-Schedule-Target', 'DUE.target'],
+    ]);
+    const { basis } = await client.value('rollupPlan', { stream, ...schedule });
+    await client.value('publish', { stream, publication: schedule, rollupBasis: basis });
+    const one = await client.ask('publish', { stream, publication: publicationTo('DUE.3') });
+    const job = await finish(client, { kind: 'publishMany', args: { ...series, stream, subject: 'DUE.{{n}}' } });
+
+    const before = await world.messagesIn('DUE');
+    await expect.poll(() => world.messagesIn('DUE')).toBeGreaterThan(before);
+    const error = { reason: 'wouldCancelSchedule' };
+    expect(one).toMatchObject({ error });
+    expect(job).toMatchObject({ end: { failure: error }, report: { sent: 2 } });
+    await client.value('publish', { stream, publication: schedule, rollupBasis: basis });
+    await world.api('STREAM.DELETE.DUE');
   });
 
   it('an acknowledgement reaches only the consumer that it names', async () => {

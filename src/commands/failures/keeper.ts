@@ -85,7 +85,13 @@ export class Keeper {
     let bytes = 0;
     const copy = async (message: FailedMessage, found: StoredMessage | null): Queried<null> => {
       const sent =
-        found && (await send(deps, transport.value, streamPlace(keepStreamOf(stream)).name, copyOf(message, found)));
+        found &&
+        (await send(
+          deps,
+          transport.value,
+          { name: streamPlace(keepStreamOf(stream)).name, republish: null },
+          copyOf(message, found),
+        ));
       if (sent?.ok === false && !canNeverBeKept(sent.error)) return sent;
       if (sent?.ok && sent.value.sequence === 0) return err({ kind: 'outcomeUnknown' });
       ledger.change(message, sent?.ok ? { kept: sent.value.sequence } : { isMissed: true });

@@ -1,4 +1,3 @@
-import { streamPlace } from '../../domain/base/ids';
 import { copyIdOf, resentHeaders } from '../../domain/failures/copy-headers';
 import type { ResendTrouble } from '../../domain/failures/resend';
 import type { PublishDestination } from '../../domain/failures/routing';
@@ -64,7 +63,7 @@ export async function publishCopies(context: RunContext, copies: readonly Copy[]
       lastSubjectSequence: null,
       ttl: null,
     };
-    const sent = unsaved ? err(unsaved) : await send(deps, transport.value, streamPlace(attempt.via).name, publication);
+    const sent = unsaved ? err(unsaved) : await send(deps, transport.value, copy.destination.config, publication);
     const all = [message, ...twins];
     // Older servers call a message a duplicate, without a sequence, while its first try may still fail.
     if (sent.ok && sent.value.sequence !== 0) {

@@ -1,8 +1,11 @@
+import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { RequestEnding, SubjectRequestArgs } from '../../domain/live-subjects/request';
-import { ok } from '../../lib/result';
+import { matchesStreamSubjects } from '../../domain/publishing/publish-subject';
+import { err, ok } from '../../lib/result';
 import { readHeaderBlock } from '../../wire/ops/stored-message';
-import type { Queried } from '../account/api-request';
+import { isRefusal, type Queried } from '../account/api-request';
 import type { PipelineDeps } from '../deps';
+import { countHarmless, readTarget } from '../publishing/harmless';
 import { destinationOf, sendAndListen } from './send';
 
 /** Sends a request once, and takes its first reply. */
@@ -13,6 +16,8 @@ export async function request(
 ): Queried<RequestEnding> {
   const destination = await destinationOf(deps, args, signal);
   if (!destination.ok) return destination;
+  const harm = await harmToStream(deps, args);
+  if (harm !== null) return err(harm);
   const { headers, body, wait } = args;
   const sentAt = deps.clock.now();
   const endings: RequestEnding[] = [];
@@ -29,4 +34,15 @@ export async function request(
     },
   });
   return sent.ok ? ok(endings[0] ?? { kind: 'timeout', took: wait }) : sent;
+}
+
+/** A stream that listens on the subject stores the request like any other message. */
+async function harmToStream(deps: PipelineDeps, args: SubjectRequestArgs): Promise<AccountQueryFailure | null> {
+  for (const { key, account, config } of deps.model()?.streams.values() ?? []) {
+    if (account !== args.account || !matchesStreamSubjects(config?.subjects ?? [], args.subject)) continue;
+    const target = await readTarget(deps, key);
+    const harmless = target.ok ? await countHarmless(deps, target.value, [args]) : target;
+    if (!harmless.ok && !isRefusal(harmless.error, 'streamNotFound')) return harmless.error;
+  }
+  return null;
 }

@@ -8,6 +8,7 @@ import {
   type PublishArgs,
   type PublishManyArgs,
   type PublishManyReport,
+  type ReceivingStream,
 } from '../../domain/publishing/publish';
 import { subjectRefusal } from '../../domain/publishing/publish-subject';
 import type { AccountQueryFailure } from '../../domain/account/queries';
@@ -18,11 +19,11 @@ import { err, ok, type Result } from '../../lib/result';
 import { sendOnce, subjectOf } from '../../transport/account-client';
 import type { Transport } from '../../transport/transport';
 import { pubAckReply } from '../../wire/ops/pub-ack';
-import { streamDetailReply } from '../../wire/ops/stream-detail';
 import type { PipelineDeps } from '../deps';
-import { refusalOf, requestStreamInfo, type Queried } from '../account/api-request';
+import { refusalOf, type Queried } from '../account/api-request';
 import type { JobContext, JobStarter } from '../account/jobs';
 import { clientFailure, ownConnection } from '../account/own-connection';
+import { canHarm, countHarmless, readTarget, type PublishTarget } from './harmless';
 import { planRollup } from './rollup';
 
 /** Leaders acknowledge within about 10 ms, or within a second or two after an election (ms). */
@@ -34,45 +35,48 @@ const maxFailures = 40;
 /** Pause after a failure (ms). Until a leader is elected, publishing fails immediately with no responders. */
 const failurePause: DurationMs = 250;
 
+/** Others publish too, so a slow series asks again this often whether the stream has room (ms). */
+const maxCheckAge: DurationMs = 1000;
+
 type Sent = Result<PublishAck, AccountQueryFailure>;
 
 const rollupUnconfirmed = { kind: 'notSent', reason: 'rollupUnconfirmed' } as const;
 
 /** Publishes one message, once. */
 export async function publish(deps: PipelineDeps, { stream, publication, rollupBasis }: PublishArgs): Promise<Sent> {
-  const { account, name } = streamPlace(stream);
   const { subject, headers } = publication;
-  const transport = ownConnection(deps, account);
+  const transport = ownConnection(deps, streamPlace(stream).account);
   if (!transport.ok) return transport;
-  const subjects = await subjectsAllowing(deps, stream, subject);
-  if (!subjects.ok) return subjects;
-  if (!isRollup(headers)) return send(deps, transport.value, name, publication);
-  const plan = await planRollup(deps, { stream, subject, headers });
-  if (!plan.ok) return plan;
-  if (plan.value.basis !== rollupBasis) return err(rollupUnconfirmed);
-  const sent = await send(deps, transport.value, name, publication);
-  return sent.ok && !sent.value.duplicate ? ok({ ...sent.value, purged: plan.value.messages }) : sent;
+  const target = await targetAllowing(deps, stream, subject);
+  if (!target.ok) return target;
+  const plan = isRollup(headers) ? await planRollup(deps, { stream, subject, headers }) : null;
+  if (plan?.ok === false) return plan;
+  if (plan !== null && plan.value.basis !== rollupBasis) return err(rollupUnconfirmed);
+  if (plan?.value.subjects !== null) {
+    const harmless = await countHarmless(deps, target.value, [outgoing(target.value, publication)]);
+    if (!harmless.ok) return harmless;
+  }
+  const sent = await send(deps, transport.value, target.value.config, publication);
+  return plan !== null && sent.ok && !sent.value.duplicate ? ok({ ...sent.value, purged: plan.value.messages }) : sent;
 }
 
-/** The stream's subjects, if they allow this one. The model may not know it yet, so the leader is asked before a refusal. */
-async function subjectsAllowing(deps: PipelineDeps, stream: StreamKey, subject: string): Queried<readonly string[]> {
+/** The stream, if its subjects allow this one. */
+async function targetAllowing(deps: PipelineDeps, stream: StreamKey, subject: string): Queried<PublishTarget> {
   if (subjectOf(subject) === null) return err({ kind: 'unsendable' });
-  let subjects = deps.model()?.streams.get(stream)?.config?.subjects ?? [];
-  if (subjectRefusal(subjects, subject) === 'foreignSubject') {
-    const place = streamPlace(stream);
-    const info = await requestStreamInfo(deps, place, streamDetailReply);
-    if (!info.ok) return info;
-    subjects = info.value.config.subjects;
-  }
-  const reason = subjectRefusal(subjects, subject);
-  return reason === null ? ok(subjects) : err({ kind: 'notSent', reason });
+  const target = await readTarget(deps, stream);
+  const reason = subjectRefusal(target.ok ? target.value.config.subjects : null, subject);
+  return reason === null ? target : err({ kind: 'notSent', reason });
+}
+
+function outgoing({ config }: PublishTarget, publication: Publication) {
+  return { ...publication, headers: publicationHeaders(config, publication) };
 }
 
 /** Publishes to a subject that is known to be one of the stream's. */
 export async function send(
   deps: PipelineDeps,
   transport: Transport,
-  stream: string,
+  stream: ReceivingStream,
   publication: Publication,
 ): Promise<Sent> {
   const subject = subjectOf(publication.subject);
@@ -82,8 +86,8 @@ export async function send(
   const answer = await sendOnce(transport, deps.clock, { subject, body: publication.body, headers }, ackDeadline);
   if (!answer.ok) return err(clientFailure(answer.error));
   const ack = pubAckReply.read(answer.value);
-  if (ack.ok) return ok(ack.value);
-  // Another subscriber on the subject may have replied. That is not an acknowledgement.
+  // Another stream or subscriber on the subject may have replied. That is not an acknowledgement.
+  if (ack.ok) return ack.value.stream === stream.name ? ok(ack.value) : err({ kind: 'outcomeUnknown' });
   return err(ack.error.kind === 'refused' ? refusalOf(ack.error) : { kind: 'outcomeUnknown' });
 }
 
@@ -100,8 +104,7 @@ export function seriesWindow({ body, headers, count }: PublishManyArgs): {
 
 /** Publishes a series of messages, each once. */
 export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<JobStarter, AccountQueryFailure> {
-  const { account, name } = streamPlace(args.stream);
-  const transport = ownConnection(deps, account);
+  const transport = ownConnection(deps, streamPlace(args.stream).account);
   if (!transport.ok) return transport;
   return ok(({ signal, changed, pause, turn }) => {
     const series = new PublishSeries(args, changed, turn);
@@ -110,19 +113,9 @@ export function publishMany(deps: PipelineDeps, args: PublishManyArgs): Result<J
       run: async () => {
         // What a series of rollups removes cannot be counted beforehand.
         if (isRollup(args.headers)) return rollupUnconfirmed;
-        const subjects = await subjectsAllowing(
-          deps,
-          args.stream,
-          series.publication(args.from, deps.clock.now()).subject,
-        );
-        if (!subjects.ok) return subjects.error;
-        return series.run(
-          subjects.value,
-          (publication) => send(deps, transport.value, name, publication),
-          () => deps.clock.now(),
-          pause,
-          signal,
-        );
+        const target = await targetAllowing(deps, args.stream, series.publication(args.from, deps.clock.now()).subject);
+        if (!target.ok) return target.error;
+        return series.run(deps, transport.value, target.value, pause, signal);
       },
       link: transport.value,
     };
@@ -161,33 +154,51 @@ class PublishSeries {
   }
 
   async run(
-    subjects: readonly string[],
-    send: (publication: Publication) => Promise<Sent>,
-    now: () => number,
+    deps: PipelineDeps,
+    transport: Transport,
+    target: PublishTarget,
     pause: (ms: DurationMs) => Promise<void>,
     signal: AbortSignal,
   ): Promise<AccountQueryFailure | null> {
     const { from, every } = this.args;
     const atOnce = seriesWindow(this.args).messages;
+    const now = () => deps.clock.now();
+    let harmless = canHarm(target) ? 0 : this.#counts.count;
     const isOver = () => signal.aborted || this.#failures >= maxFailures;
     for (let index = 0; index < this.#counts.count && !isOver(); index += 1) {
       const startedAt = now();
       while (this.#waiting.size >= atOnce) await Promise.race(this.#waiting);
       if (this.turn && index % atOnce === 0) await this.turn();
+      if (index === harmless) {
+        const further = await this.#countHarmless(deps, target, index, atOnce);
+        if (!further.ok) return further.error;
+        harmless += further.value;
+      }
       if (isOver()) break;
       const publication = this.publication(from + index, now());
-      const reason = subjectRefusal(subjects, publication.subject);
+      const reason = subjectRefusal(target.config.subjects, publication.subject);
       if (reason !== null) {
         await Promise.all(this.#waiting);
         return { kind: 'notSent', reason };
       }
-      this.#send(send(publication));
+      this.#send(send(deps, transport, target.config, publication));
       this.#counts.next = from + index + 1;
       const rest = Math.max(every - (now() - startedAt), this.#failures > 0 ? failurePause : 0);
       if (rest > 0 && index + 1 < this.#counts.count) await pause(rest);
     }
     await Promise.all(this.#waiting);
     return this.#failures >= maxFailures ? this.#lastFailure : null;
+  }
+
+  /** Of the messages from `index` on. The stream's state must include those that were sent before. */
+  async #countHarmless(deps: PipelineDeps, target: PublishTarget, index: number, atOnce: number): Queried<number> {
+    await Promise.all(this.#waiting);
+    const { from, every } = this.args;
+    const length = Math.min(this.#counts.count - index, atOnce, Math.ceil(maxCheckAge / Math.max(every, 1)));
+    const next = Array.from({ length }, (_, at) =>
+      outgoing(target, this.publication(from + index + at, deps.clock.now())),
+    );
+    return countHarmless(deps, target, next);
   }
 
   publication(n: number, now: number): Publication {

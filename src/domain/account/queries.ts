@@ -41,6 +41,7 @@ export type AccountQueryFailure =
         | LiveSubjectRefusal
         | 'rollupUnconfirmed'
         | 'wouldDisplace'
+        | 'wouldCancelSchedule'
         | 'replacementUnconfirmed';
     }
   /** A name cannot be used in a subject. */

@@ -1,13 +1,12 @@
 import { bucketOf } from '../base/bucket-names';
 import type { Count } from '../base/count';
 import type { ConsumerKey, StreamKey } from '../base/ids';
-import { intersectionOf, isSubset } from '../base/subjects';
+import { isSubset } from '../base/subjects';
 import { isSystemMade } from '../base/system-streams';
 import type { ConsumerConfig } from '../config/consumer/fields';
-import { applyTransform } from '../config/schema/apply-transform';
 import type { StreamConfig } from '../config/stream/fields';
 import type { StoredData } from '../config/stream/stored-data';
-import { subjectRefusal } from '../publishing/publish-subject';
+import { storedSubject, subjectRefusal } from '../publishing/publish-subject';
 import type { SkipReason } from './tracked-message';
 
 /** A stream that messages may be published to, as its leader and those of its consumers have just reported it. */
@@ -63,12 +62,6 @@ function obstacleOf({ stream, config }: PublishDestination, subject: string): Sk
   if (refusal !== null) return 'notListened';
   if (config.sealed) return 'sealed';
   return config.noAck ? 'noAck' : null;
-}
-
-function storedSubject({ subjectTransform: transform }: StreamConfig, subject: string): string {
-  if (transform === null || transform.destination === '') return subject;
-  const source = transform.source === '' ? '>' : transform.source;
-  return intersectionOf(subject, source) === null ? subject : applyTransform(subject, source, transform.destination);
 }
 
 /** Whether what the stream stores also goes to other streams, or to other subjects. */

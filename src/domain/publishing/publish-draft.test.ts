@@ -164,7 +164,7 @@ describe('an arbitrary draft', () => {
     }
     const publication = publicationOf(typed);
     expect(new TextDecoder('utf-8', { ignoreBOM: true }).decode(publication.body)).toBe(typed.body);
-    const sent = new Map(publicationHeaders('S', publication));
+    const sent = new Map(publicationHeaders({ name: 'S', republish: null }, publication));
     expect(BigInt(sent.get('Nats-Expected-Last-Sequence') ?? 0)).toBe(BigInt(typed.lastSequence.trim()));
     expect(BigInt(sent.get('Nats-Expected-Last-Subject-Sequence') ?? 0)).toBe(BigInt(typed.lastSubjectSequence.trim()));
     expect(sent.get('Nats-TTL') ?? '').toMatch(/^(|never|[1-9]\d*s)$/);

@@ -1,3 +1,6 @@
+import { intersectionOf } from '../base/subjects';
+import { applyTransform } from '../config/schema/apply-transform';
+import type { StreamConfig } from '../config/stream/fields';
 import { patternMatches } from '../session/access/rights';
 import { isServerSubject } from '../session/access/server-subject';
 
@@ -14,4 +17,10 @@ export function matchesStreamSubjects(subjects: readonly string[], subject: stri
 export function subjectRefusal(subjects: readonly string[] | null, subject: string): SubjectRefusal | null {
   if (isServerSubject(subject)) return 'serverSubject';
   return subjects === null || matchesStreamSubjects(subjects, subject) ? null : 'foreignSubject';
+}
+
+export function storedSubject({ subjectTransform: transform }: StreamConfig, subject: string): string {
+  if (transform === null || transform.destination === '') return subject;
+  const source = transform.source === '' ? '>' : transform.source;
+  return intersectionOf(subject, source) === null ? subject : applyTransform(subject, source, transform.destination);
 }

@@ -2,16 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { fc, test } from '../../testing/property';
 import { fillTemplate, headerFault, publicationHeaders } from './publish';
 
+const stream = { name: 'S', republish: null };
 const nothing = { headers: [], id: null, lastSequence: null, lastSubjectSequence: null, ttl: null };
 
 describe('publication headers', () => {
   it('name the expected stream and nothing else by default', () => {
-    expect(publicationHeaders('S', nothing)).toEqual([['Nats-Expected-Stream', 'S']]);
+    expect(publicationHeaders(stream, nothing)).toEqual([['Nats-Expected-Stream', 'S']]);
   });
 
   it('include every server-side check, followed by custom headers', () => {
     const asked = { id: 'a', lastSequence: 0, lastSubjectSequence: 2n ** 60n, ttl: 5 } as const;
-    expect(publicationHeaders('S', { ...asked, headers: [['X', 'y']] })).toEqual([
+    expect(publicationHeaders(stream, { ...asked, headers: [['X', 'y']] })).toEqual([
       ['Nats-Expected-Stream', 'S'],
       ['Nats-Msg-Id', 'a'],
       ['Nats-Expected-Last-Sequence', '0'],
@@ -19,7 +20,7 @@ describe('publication headers', () => {
       ['Nats-TTL', '5s'],
       ['X', 'y'],
     ]);
-    expect(publicationHeaders('S', { ...nothing, ttl: 'never' })).toContainEqual(['Nats-TTL', 'never']);
+    expect(publicationHeaders(stream, { ...nothing, ttl: 'never' })).toContainEqual(['Nats-TTL', 'never']);
   });
 
   it('fills every occurrence of a template placeholder and leaves other braces alone', () => {

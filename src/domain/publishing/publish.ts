@@ -97,14 +97,24 @@ const reservedHeaders: ReadonlySet<string> = new Set(
   ].map((name) => name.toLowerCase()),
 );
 
+export interface ReceivingStream {
+  readonly name: string;
+  /** `null`: it does not republish. */
+  readonly republish: unknown;
+}
+
 /**
- * The headers for a publication. They name the expected stream, so that no other stream can store the message.
+ * The headers for a publication. They name the expected stream, so that no other stream can store the message, unless
+ * it republishes: the header would be passed on, and a stream that is fed in that way would refuse the message.
  * https://github.com/nats-io/nats-server/blob/v2.14.5/server/stream.go#L635
  */
-export function publicationHeaders(stream: string, publication: Omit<Publication, 'body' | 'subject'>): HeaderLines {
+export function publicationHeaders(
+  stream: ReceivingStream,
+  publication: Omit<Publication, 'body' | 'subject'>,
+): HeaderLines {
   const { headers, id, lastSequence, lastSubjectSequence, ttl } = publication;
   const own: readonly (readonly [string, string | null])[] = [
-    ['Nats-Expected-Stream', stream],
+    ['Nats-Expected-Stream', stream.republish === null ? stream.name : null],
     ['Nats-Msg-Id', id?.trim() ?? null],
     ['Nats-Expected-Last-Sequence', lastSequence === null ? null : String(lastSequence)],
     ['Nats-Expected-Last-Subject-Sequence', lastSubjectSequence === null ? null : String(lastSubjectSequence)],

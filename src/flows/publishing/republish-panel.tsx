@@ -22,17 +22,16 @@ interface RepublishPanelProps {
 /** Shows what publishing a stored message again will do, and how the form differs from that message. */
 export function RepublishPanel({ stream, message, draft }: RepublishPanelProps) {
   const { t } = useTranslation();
-  const warnings = republishWarnings(message, useStream(stream)?.config ?? null);
-  const receivers = useConsumers(stream).rows.filter(({ config }) => {
-    const filters = config?.filterSubjects ?? [];
+  const config = useStream(stream)?.config ?? null;
+  const receiving = { name: streamPlace(stream).name, republish: config?.other['republish'] ?? null };
+  const warnings = republishWarnings(message, config);
+  const receivers = useConsumers(stream).rows.filter((consumer) => {
+    const filters = consumer.config?.filterSubjects ?? [];
     return filters.length === 0 || matchesStreamSubjects(filters, draft.subject);
   });
   const publication = republicationOf(message, draft);
   const same = sameParts(message, publication);
-  const [dropped, added] = [
-    droppedHeaders(message),
-    publicationHeaders(streamPlace(stream).name, { ...publication, headers: [] }),
-  ];
+  const [dropped, added] = [droppedHeaders(message), publicationHeaders(receiving, { ...publication, headers: [] })];
   const listOf = (texts: readonly string[]) => shorten(formatList(texts.map(literal), 'comma'), 600);
   const explained = (headers: HeaderLines, why: string) => (
     <>

@@ -47,6 +47,8 @@ export default {
       'Nothing was sent: this message would purge others, which was not confirmed for the stream as it is now. Publish it again.',
     wouldDisplace:
       'The stream is at a limit, and one more message could push out one that a consumer still needs. Let the consumers catch up, or raise the limit.',
+    wouldCancelSchedule:
+      'A message on this subject would cancel its pending schedule. Add the Nats-Schedule headers to replace the schedule, or publish to its target.',
     auditNotTaken:
       'Nothing was sent: this installation requires an audit record, and the audit stream did not accept it. Check that stream and the permission to publish to it.',
     auditNotSaved:

@@ -39,6 +39,8 @@ export default {
     replacementUnconfirmed: '未发送任何内容：已存在同名对象，且尚未确认替换。',
     rollupUnconfirmed: '未发送任何内容：此消息会清除其他消息，但尚未针对流的当前状态确认。请重新发布。',
     wouldDisplace: '流已达到限制，再写入一条消息就可能挤掉消费者仍需要的消息。请等待消费者赶上进度，或提高限制。',
+    wouldCancelSchedule:
+      '向此主题发布消息会取消它尚未触发的调度。请添加 Nats-Schedule 消息头以替换该调度，或发布到它的目标主题。',
     auditNotTaken: '未发送任何内容：此部署要求写入审计记录，但审计流未接受该记录。请检查审计流及其发布权限。',
     auditNotSaved: '未发送任何内容：无法保存审计记录。请检查服务的磁盘空间，或一分钟后重试。',
   },

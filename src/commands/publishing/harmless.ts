@@ -1,0 +1,77 @@
+import type { AccountQueryFailure } from '../../domain/account/queries';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import type { StreamConfig } from '../../domain/config/stream/fields';
+import type { Publication } from '../../domain/publishing/publish';
+import { storedSubject } from '../../domain/publishing/publish-subject';
+import { isRollup, rolledUpSubjects } from '../../domain/publishing/rollup';
+import { additionOf, canDisplace } from '../../domain/publishing/room';
+import { err, ok } from '../../lib/result';
+import { storedMessageReply } from '../../wire/ops/stored-message';
+import { streamDetailReply } from '../../wire/ops/stream-detail';
+import { isRefusal, requestApi, requestStreamInfo, type Queried } from '../account/api-request';
+import type { PipelineDeps } from '../deps';
+import { readRoom, wouldDisplace } from './room';
+
+/** A stream with the settings that its leader has just reported. */
+export interface PublishTarget {
+  readonly stream: StreamKey;
+  readonly config: StreamConfig;
+}
+
+/** With all the headers that are sent. */
+type Outgoing = Pick<Publication, 'subject' | 'headers' | 'body'>;
+
+const wouldCancelSchedule: AccountQueryFailure = { kind: 'notSent', reason: 'wouldCancelSchedule' };
+
+export async function readTarget(deps: PipelineDeps, stream: StreamKey): Queried<PublishTarget> {
+  const info = await requestStreamInfo(deps, streamPlace(stream), streamDetailReply);
+  return info.ok ? ok({ stream, config: info.value.config }) : info;
+}
+
+/** Whether a message without a rollup header can cost the stream another one. */
+export function canHarm({ config }: PublishTarget): boolean {
+  return canDisplace(config) || config.allowMsgSchedules;
+}
+
+/**
+ * How many of these messages, from the first on, neither displace a needed message nor cancel a schedule. If the first
+ * one would, that is the failure.
+ */
+export async function countHarmless(
+  deps: PipelineDeps,
+  target: PublishTarget,
+  messages: readonly Outgoing[],
+): Queried<number> {
+  const { stream, config } = target;
+  const room = canDisplace(config) ? await readRoom(deps, stream, messages.map(additionOf)) : ok(messages.length);
+  if (!room.ok) return room;
+  if (room.value === 0) return err(wouldDisplace);
+  if (!config.allowMsgSchedules) return room;
+  const checked = new Set<string>();
+  for (const [index, message] of messages.slice(0, room.value).entries()) {
+    if (checked.has(message.subject) || purgesOwnSubject(message)) continue;
+    checked.add(message.subject);
+    const isPending = await hasSchedule(deps, target, message.subject);
+    if (!isPending.ok) return isPending;
+    if (isPending.value) return index === 0 ? err(wouldCancelSchedule) : ok(index);
+  }
+  return room;
+}
+
+/** The user has confirmed that as a purge. */
+function purgesOwnSubject(message: Outgoing): boolean {
+  return isRollup(message.headers) && (rolledUpSubjects(message)?.includes(message.subject) ?? true);
+}
+
+/**
+ * Any later message on its subject cancels a schedule, so only the last can be one that is pending.
+ * https://github.com/nats-io/nats-server/blob/v2.15.4/server/filestore.go#L5503
+ */
+async function hasSchedule(deps: PipelineDeps, { stream, config }: PublishTarget, subject: string): Queried<boolean> {
+  const place = streamPlace(stream);
+  const body = JSON.stringify({ last_by_subj: storedSubject(config, subject) });
+  const last = await requestApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, storedMessageReply);
+  if (!last.ok) return isRefusal(last.error, 'messageNotFound') ? ok(false) : last;
+  const { headers } = last.value;
+  return ok(headers.kind === 'read' && headers.fields.some(([name]) => name === 'Nats-Schedule'));
+}
