@@ -10,6 +10,7 @@ import { bodiesExcept, contexts, copyOfRelease, expectRows, proxied, serve } fro
 import { nodeOf, streamId } from '../testing/scripted-server/cluster';
 import {
   auditEntries,
+  documentOf,
   grantedProcess,
   historyItems,
   releasedJson,
@@ -32,10 +33,6 @@ const asTenant = { authorization: `Bearer ${secrets.tokens.ci}` };
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['Date'], now: soonAfter, shouldAdvanceTime: true }));
 afterAll(() => void vi.useRealTimers());
-
-function documentOf(name: string, state = 'state'): object {
-  return (JSON.parse(textsIn(`${state}/documents`, `${name}.1.json`)[0]!) as { value: object }).value;
-}
 
 /** Both clusters as that release left them: `SCRATCH` and `SAMPLES` have come back empty. */
 function releasedClusters() {

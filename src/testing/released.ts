@@ -10,7 +10,7 @@ export interface ReleasedStream {
 }
 
 /** Reads the files that a release wrote. See the README in its folder. */
-export function releasedFiles(release: 'second-release' | 'third-release') {
+export function releasedFiles(release: 'second-release' | 'third-release' | 'fourth-release') {
   const releasedPath = (name: string) => join(import.meta.dirname, release, name);
   const releasedText = (name: string) => readFileSync(releasedPath(name), 'utf8');
   /** The files in this folder or below it whose names have this ending. */
@@ -29,6 +29,8 @@ export function releasedFiles(release: 'second-release' | 'third-release') {
       ),
     historyItems: (part: string, state = 'state') =>
       textsIn(`${state}/history`, `.${part}.json`).flatMap((text) => (JSON.parse(text) as { items: object[] }).items),
+    documentOf: (name: string, state = 'state') =>
+      (JSON.parse(textsIn(`${state}/documents`, `${name}.1.json`)[0]!) as { value: object }).value,
     /** The last state of each entry that has ended. */
     auditEntries: () =>
       textsIn('state/audit', '.jsonl')

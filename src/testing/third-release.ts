@@ -1,6 +1,6 @@
 import { releasedFiles } from './released';
 
-export const { releasedPath, releasedText, releasedJson, textsIn, streamsIn, historyItems, auditEntries } =
+export const { releasedPath, releasedText, releasedJson, textsIn, streamsIn, historyItems, auditEntries, documentOf } =
   releasedFiles('third-release');
 
 /** The service of that release stopped at 05:23:05. */

@@ -8,6 +8,7 @@ import { confineStorage } from '../../lib/storage';
 import { brokenFields } from '../../testing/compatibility';
 import { openConsole, pass, until } from '../../testing/console';
 import { addStream, generateCluster } from '../../testing/scripted-server/cluster';
+import fourthNames from '../../testing/fourth-release/names.json';
 import { releasedJson, releasedPath, releasedText } from '../../testing/third-release';
 import stored from '../../testing/third-release/local-storage.json';
 import names from '../../testing/third-release/names.json';
@@ -34,10 +35,10 @@ it('the preferences of the third release still apply', () => {
   expect(result.current).toEqual(['kubernetes', 'prod-', Object.entries({ server: 217, version: 104 })]);
 });
 
-it('every page of the third release still has its address', () => {
+it('every page of the third and the fourth release still has its address', () => {
   const withoutNames = (path: string) => path.replaceAll(/\$\w+/g, '$');
   const today = Object.keys(makeRouter(() => null).routesByPath).map(withoutNames);
-  expect(names.pages.filter((path) => !today.includes(withoutNames(path)))).toEqual([]);
+  expect([...names.pages, ...fourthNames.pages].filter((path) => !today.includes(withoutNames(path)))).toEqual([]);
 });
 
 /** Each page with the tables that it exports, in their order on it. */
