@@ -1,4 +1,4 @@
-# From the root of a clone: docker build --file deploy/Dockerfile --tag localhost/conclave:0.3.0 .
+# From the root of a clone: docker build --file deploy/Dockerfile --tag localhost/conclave:0.4.0 .
 ARG BASE=node:26-slim
 
 FROM $BASE AS build

@@ -30,7 +30,7 @@ services:
 
   conclave:
     build: { context: .., dockerfile: deploy/Dockerfile }
-    image: localhost/conclave:0.3.0
+    image: localhost/conclave:0.4.0
     pull_policy: build
     restart: unless-stopped
     environment:
