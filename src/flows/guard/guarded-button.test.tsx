@@ -60,6 +60,12 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
+it('a double click confirms once', () => {
+  render(button('first'));
+  for (const detail of [1, 2]) fireEvent.click(screen.getByRole('button'), { detail });
+  expect(onConfirm).toHaveBeenCalledOnce();
+});
+
 it('a button works after 500 ms in sight, and not before', async () => {
   await show(null);
   await pass(499);

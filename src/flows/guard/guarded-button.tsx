@@ -33,7 +33,8 @@ function Pressable({ onPress, ...button }: Omit<ButtonProps, 'onClick'> & { read
       {...button}
       onClick={(event) => {
         event.preventDefault();
-        onPress();
+        // The first click's request can be over before the second click of a double click.
+        if (event.detail <= 1) onPress();
       }}
     />
   );
