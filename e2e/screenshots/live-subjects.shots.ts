@@ -39,7 +39,7 @@ test('requests and a watch in the shop', async ({ demo, page }) => {
   }
   await save(page, 'request');
 
-  await openFromPalette(page, 'watch >', 'Watch >');
+  await openFromPalette(page, 'watch web.>', 'Watch web.>');
   await page.getByRole('combobox', { name: 'Account' }).selectOption('APP');
   await save(page, 'watch-start');
   await startWatching(page);

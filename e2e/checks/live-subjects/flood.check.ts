@@ -82,7 +82,6 @@ async function expectPageKeepsUp(cluster: Cluster, open: (page: Page) => Promise
 async function expectAllCounted(page: Page, cluster: Cluster) {
   await expect(page.getByLabel('Filter by text')).toHaveValue('readings.1');
   await expect(page.locator('body'), 'all servers were in time').toHaveAttribute('data-seen', 'ok');
-  // The account has other traffic too, so the servers say what the watch should have received.
   await expect(async () => {
     expect([(await watchCounts(page)).received]).toEqual(await sentToWatches(cluster));
   }).toPass({ timeout: 15_000 });
@@ -131,7 +130,7 @@ test('a flooded watch without the service', async () => {
   afterServices(() => world.dispose());
   await expectPageKeepsUp(world.cluster, async (page) => {
     await openDemo(page, world);
-    await openFromPalette(page, 'watch >', 'Watch >');
+    await openFromPalette(page, 'watch readings.>', 'Watch readings.>');
     await addConnection(page, 'APP', world.cluster.logins.app);
   });
 });
@@ -141,7 +140,7 @@ test('a flooded watch through the service', async () => {
   const open = async (page: Page) => {
     await page.goto(world.service.address);
     await waitForOverview(page);
-    await openFromPalette(page, 'watch >', 'Watch >');
+    await openFromPalette(page, 'watch readings.>', 'Watch readings.>');
     await page.getByRole('combobox', { name: 'Account' }).selectOption(alpha.account);
   };
   await besideOthers(world, () => expectPageKeepsUp(world.cluster, open));
@@ -150,7 +149,7 @@ test('a flooded watch through the service', async () => {
 test('a tenant with as many flooded watches as its budget allows', async () => {
   const world = await startTenants();
   const openPage = () => world.visitFrame({ account: alpha.account });
-  const order = { kind: 'watch', args: { account: alpha.account, subject: '>', duration: 300_000 } };
+  const order = { kind: 'watch', args: { account: alpha.account, subject: 'readings.>', duration: 300_000 } };
   const start = async () => {
     const tenant = await openPage();
     return { tenant, job: await query<number>(tenant, 'startJob', order) };
@@ -178,11 +177,25 @@ test('a tenant with as many flooded watches as its budget allows', async () => {
     }
   };
   await besideOthers(world, async () => {
-    // This request and its advisory name the service's user.
-    await query(await openPage(), 'streamConfig', { stream: keyIn(alpha.account, 'shared') });
     const [counts] = await Promise.all([Promise.all(jobs.map(follow)), floodAtFullRate(world.cluster)]);
     console.log(counts);
-    expect(Math.min(...counts.map(({ withheld }) => withheld))).toBeGreaterThan(0);
   });
   expect([...subjects]).toEqual(['readings']);
+});
+
+test('a tenant is not shown the service’s requests to JetStream', async () => {
+  const world = await startTenants();
+  const tenant = await world.visitFrame({ account: alpha.account });
+  const args = { account: alpha.account, subject: '$JS.>', duration: 300_000 };
+  const job = await query<number>(tenant, 'startJob', { kind: 'watch', args });
+  const read = async () => (await query<JobUpdate>(tenant, 'readJob', { job, after: 0 })).report as SubjectWatchReport;
+  await expect
+    .poll(async () => {
+      // This request and its advisory name the service's user.
+      await query(tenant, 'streamConfig', { stream: keyIn(alpha.account, 'shared') });
+      return (await read()).withheld;
+    })
+    .toBeGreaterThan(0);
+  expect((await read()).messages).toEqual([]);
+  expect(Buffer.concat(tenant.received).includes(serviceMark)).toBe(false);
 });

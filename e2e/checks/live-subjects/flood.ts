@@ -32,11 +32,11 @@ export async function flood(cluster: Cluster): Promise<number> {
   return Math.round((floodRate * floodSeconds * 1000) / (performance.now() - start));
 }
 
-/** How many messages the servers have sent to each connection that subscribes to `>`. */
+/** How many messages the servers have sent to each connection that subscribes to `readings.>`. */
 export async function sentToWatches(cluster: Cluster): Promise<number[]> {
   const lists = await Promise.all(cluster.servers.map(({ name }) => cluster.monitor(name, '/connz?subs=true')));
   return (lists as { connections: { out_msgs: number; subscriptions_list?: string[] }[] }[])
     .flatMap(({ connections }) => connections)
-    .filter(({ subscriptions_list: subjects }) => subjects?.includes('>'))
+    .filter(({ subscriptions_list: subjects }) => subjects?.includes('readings.>'))
     .map(({ out_msgs: sent }) => sent);
 }

@@ -1,5 +1,5 @@
 import '../../testing/engine/websocket';
-import { headers, type NatsConnection } from 'nats.ws';
+import { AckPolicy, createInbox, headers, type NatsConnection } from 'nats.ws';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../../scripts/cluster/version.mjs';
@@ -123,6 +123,23 @@ describeLines('2.10')('live subjects on nats-server %s', (line) => {
     expect(await auditOf('subjectWatch')).toContainEqual(
       expect.objectContaining({ account, item: 'jobs.>', tally: { messages: numbers.size } }),
     );
+  });
+
+  it('no watch takes the messages of a worker that has gone', async () => {
+    const manager = await outside.jetstreamManager();
+    await manager.streams.add({ name: 'WORK', subjects: ['work'] });
+    await manager.consumers.add('WORK', { durable_name: 'worker', ack_policy: AckPolicy.None });
+    const watch = await client.ask('startJob', { kind: 'watch', args: { account, subject: '>', duration: 60_000 } });
+    if (watch.ok) await follow(client.value, watch.value, (update) => watchOf(update).since !== null);
+    const pull = outside.subscribe(createInbox());
+    outside.publish('$JS.API.CONSUMER.MSG.NEXT.WORK.worker', '{"batch":50}', { reply: pull.getSubject() });
+    await expect.poll(async () => (await manager.consumers.info('WORK', 'worker')).num_waiting).toBe(1);
+    pull.unsubscribe();
+    for (let sent = 0; sent < 50; sent += 1) await outside.jetstream().publish('work');
+
+    const next = await outside.jetstream().consumers.get('WORK', 'worker');
+    expect((await next.next({ expires: 5000 }))?.seq).toBe(1);
+    expect(watch).toMatchObject({ error: { reason: 'coversInboxes' } });
   });
 
   it('a watch ends when its time is up', async () => {

@@ -3,7 +3,13 @@ import type { QueryingPage } from '../../domain/account/querying-page';
 import { accountInKey } from '../../domain/base/ids';
 import type { DurationMs, LocalMs } from '../../domain/base/time';
 import { inboxPrefixOf } from '../../domain/live-subjects/request';
-import { isWithheld, isWithheldFromTenant, maxWatchLag, type SubjectWatchArgs } from '../../domain/live-subjects/watch';
+import {
+  coversInboxes,
+  isWithheld,
+  isWithheldFromTenant,
+  maxWatchLag,
+  type SubjectWatchArgs,
+} from '../../domain/live-subjects/watch';
 import { err, ok } from '../../lib/result';
 import { filterOf, listen } from '../../transport/account-listen';
 import type { ServerLink } from '../../transport/link';
@@ -24,6 +30,7 @@ export async function watchJob(deps: PipelineDeps, args: SubjectWatchArgs, page:
   if (!transport.ok) return transport;
   const subject = filterOf(args.subject);
   if (subject === null) return err({ kind: 'unsendable' });
+  if (coversInboxes(subject)) return err({ kind: 'notSent', reason: 'coversInboxes' });
   // A push consumer would take the watch for its client, and deliver to it.
   const isDeliverSubject = [...(deps.model()?.consumers.values() ?? [])].some(
     ({ stream, config }) => config?.deliverSubject === subject && accountInKey(stream) === args.account,

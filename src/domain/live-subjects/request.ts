@@ -20,7 +20,13 @@ export type RequestEnding = { readonly took: DurationMs } & (
   | { readonly kind: 'noResponders' | 'timeout' }
 );
 
-export type LiveSubjectRefusal = 'serverSubject' | 'replySubject' | 'serverHeader' | 'systemAccount' | 'deliverSubject';
+export type LiveSubjectRefusal =
+  | 'serverSubject'
+  | 'replySubject'
+  | 'serverHeader'
+  | 'systemAccount'
+  | 'deliverSubject'
+  | 'coversInboxes';
 
 /** What all reply subjects of a connection start with, given one of them. It ends with a dot. */
 export const inboxPrefixOf = (inbox: string) => inbox.replace(/[^.]*$/, '');

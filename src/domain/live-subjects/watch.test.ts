@@ -2,6 +2,6 @@ import { expect, it } from 'vitest';
 import { coversInboxes } from './watch';
 
 it('knows the subjects that can match an inbox', () => {
-  const covering = ['>', '*.>', '*.*.*', '_INBOX.>', '_INBOX_worker.*'];
-  expect([...covering, '*', 'orders.>', 'orders._INBOX.*', ''].filter(coversInboxes)).toEqual(covering);
+  const covering = ['>', '*.>', '*.*.*', '_INBOX.>', '_INBOX_worker.*', '_R_.>'];
+  expect([...covering, '*', '*.orders.>', 'orders.>', 'orders._INBOX.*', ''].filter(coversInboxes)).toEqual(covering);
 });

@@ -52,11 +52,12 @@ export interface SubjectWatchReport extends WatchCounts {
 }
 
 /**
- * Whether a subject can match clients' inboxes, as far as they have the usual prefix. A pull request lasts while anyone
- * subscribes to its inbox, so such a watch can receive a delivery in place of a client that is gone.
+ * Whether a subject can match clients' inboxes, which are the usual prefix, or that of an import's replies, and then a
+ * random token. A pull request lasts while anyone subscribes to its inbox, so such a watch would receive deliveries in
+ * place of a client that is gone.
  */
 export function coversInboxes(subject: string): boolean {
-  return /^(>$|\*\.|_INBOX[._])/.test(subject);
+  return /^(>$|\*\.[*>](\.|$)|_INBOX[._]|_R_\.)/.test(subject);
 }
 
 /** What the servers send under `$SYS` can hold credentials, as the requests to an auth callout do. */

@@ -1,6 +1,7 @@
 import type { AccountId } from '../../domain/base/ids';
 import { isSubject } from '../../domain/base/subjects';
 import { sendingRefusal } from '../../domain/live-subjects/request';
+import { coversInboxes } from '../../domain/live-subjects/watch';
 import { isPublishable } from '../../domain/publishing/publish-draft';
 import type { AccountReachability } from '../../domain/session/access/account-route';
 import { literal } from '../../text/literal';
@@ -30,7 +31,10 @@ export function targetRefusal(t: Translate, target: SubjectTarget, use: SubjectU
 }
 
 function subjectFault(t: Translate, subject: string, use: SubjectUse): string | undefined {
-  if (use === 'subscribe') return isSubject(subject) ? undefined : t('live-subjects:filterInvalid');
+  if (use === 'subscribe') {
+    if (!isSubject(subject)) return t('live-subjects:filterInvalid');
+    return coversInboxes(subject) ? t('client:notSent.coversInboxes') : undefined;
+  }
   if (!isPublishable(subject)) return t('client:publish.subjectInvalid');
   const refusal = sendingRefusal(subject, []);
   return refusal === null ? undefined : t(`client:notSent.${refusal}`);

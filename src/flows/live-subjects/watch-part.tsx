@@ -1,7 +1,7 @@
 import { Download, Pause, Play } from 'lucide-react';
 import { useDeferredValue, useMemo, useState, type SubmitEvent } from 'react';
 import type { DurationMs } from '../../domain/base/time';
-import { coversInboxes, maxWatchDuration } from '../../domain/live-subjects/watch';
+import { maxWatchDuration } from '../../domain/live-subjects/watch';
 import { watchLines } from '../../domain/live-subjects/watch-file';
 import { filterWatched } from '../../domain/live-subjects/watch-list';
 import type { SubjectWatchControl, SubjectWatchState } from '../../state/live-subjects/use-subject-watch';
@@ -67,11 +67,6 @@ export function WatchPart({ target, control, ...selection }: WatchPartProps) {
           </Button>
         </div>
       </form>
-      {!isSame && coversInboxes(subject) && (
-        <Notice tone="warn" title={t('live-subjects:watch.inboxes')}>
-          {t('live-subjects:watch.inboxesBody')}
-        </Notice>
-      )}
       {watch === null ? (
         <Notice tone="warn" title={t('live-subjects:watch.hides')}>
           {t('live-subjects:watch.hidesBody')}

@@ -41,6 +41,8 @@ export default {
     systemAccount: 'Conclave does not watch, request or trace in the system account. Choose another account.',
     deliverSubject:
       'A push consumer delivers to this subject, and would take the watch for its client. Read its stream instead.',
+    coversInboxes:
+      'This subject covers clients’ inboxes, where a watch can take a consumer’s messages. Watch a narrower one, such as orders.>',
     foreignSubject: 'This subject matches none of the stream’s subjects. Use one that does.',
     replacementUnconfirmed: 'Nothing was sent: an object with this name exists, and replacing it was not confirmed.',
     rollupUnconfirmed:

@@ -19,9 +19,6 @@ export default {
     hides: 'A watch hides “no responders” from others',
     hidesBody:
       'A watch is a subscriber. While it runs, a request to these subjects that no service handles waits for its timeout instead of failing at once. Other subscribers still get all their messages.',
-    inboxes: 'This subject also covers the inboxes of clients',
-    inboxesBody:
-      'If a client goes away during the watch, its pull requests stay open until they expire, and their messages go to the watch. Each then uses up one delivery, and is lost to a consumer that does not redeliver. A narrower subject avoids this.',
     hidesNow: 'Hides “no responders” from others',
     starting: 'Subscribing to {{subject}}…',
     running: 'Watching {{subject}} for another {{left}}.',

@@ -35,6 +35,7 @@ export default {
     serverHeader: '请求不能带有以 Nats- 开头的消息头，因为它们是给服务器的指令。请改为向流发布。',
     systemAccount: 'Conclave 不在系统账户中监听、请求或追踪。请选择其他账户。',
     deliverSubject: '有推送消费者向此主题投递，它会把监听当作自己的客户端。请改为读取它的流。',
+    coversInboxes: '此主题涵盖客户端的收件箱，监听可能因此取走消费者的消息。请监听范围更小的主题，例如 orders.>',
     foreignSubject: '该主题与此流的主题均不匹配。请改用匹配的主题。',
     replacementUnconfirmed: '未发送任何内容：已存在同名对象，且尚未确认替换。',
     rollupUnconfirmed: '未发送任何内容：此消息会清除其他消息，但尚未针对流的当前状态确认。请重新发布。',
