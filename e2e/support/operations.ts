@@ -259,7 +259,7 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     }),
     'query:keyHistory': query('keyHistory', { stream: bucket, key: 'key' }, 'revision'),
     'query:objectList': query('objectList', { stream: store }, targets.object),
-    'query:objectDelete': query('objectDelete', { stream: store, entry: targets.object }),
+    'query:objectDelete': query('objectDelete', { stream: store, entry: targets.object, revision: null }),
     'query:orphanedChunks': query('orphanedChunks', { stream: store }),
     'query:removeOwnerless': query('removeOwnerless', { stream: store }, 'left: 0'),
     'query:readBackup': query('readBackup', { files: [] }, 'fault'),

@@ -178,7 +178,9 @@ describeLines('2.12')('%s servers without a meta group', (line) => {
     const { objects } = await client.value('objectList', { stream: inDomain('') });
     expect(objects).toMatchObject([{ name: 'file', size: 3 }]);
     expect(refusal).toEqual({ kind: 'sharedSubjects' });
-    expect(await client.ask('objectDelete', { stream: inDomain(''), entry: objects[0]!.entry })).toEqual({
+    expect(
+      await client.ask('objectDelete', { stream: inDomain(''), entry: objects[0]!.entry, revision: null }),
+    ).toEqual({
       ok: false,
       error: { kind: 'sharedSubjects' },
     });
@@ -187,44 +189,54 @@ describeLines('2.12')('%s servers without a meta group', (line) => {
   it.each([
     ['another domain', 'edge1', '$JS.edge1.API'],
     ['its own domain', '', '$JS.API'],
-  ])('a bucket that mirrors one in %s has the keys of its upstream', async (_, domainText, origin) => {
-    const [from, to] = [`ORIGIN${domainText}`, `COPY${domainText}`];
-    const common = { max_msgs_per_subject: 5, allow_rollup_hdrs: true, allow_direct: true };
-    await ask(`${origin}.STREAM.CREATE.KV_${from}`, { name: `KV_${from}`, subjects: [`$KV.${from}.>`], ...common });
-    const external = domainText === '' ? {} : { external: { api: origin } };
-    const mirror = { name: `KV_${from}`, ...external };
-    await api(`STREAM.CREATE.KV_${to}`, { name: `KV_${to}`, mirror, mirror_direct: true, ...common });
+  ])(
+    'a bucket that mirrors one in %s has the keys of its upstream, and changes none',
+    async (_, domainText, origin) => {
+      const [from, to] = [`ORIGIN${domainText}`, `COPY${domainText}`];
+      const common = { max_msgs_per_subject: 5, allow_rollup_hdrs: true, allow_direct: true };
+      await ask(`${origin}.STREAM.CREATE.KV_${from}`, { name: `KV_${from}`, subjects: [`$KV.${from}.>`], ...common });
+      const external = domainText === '' ? {} : { external: { api: origin } };
+      const mirror = { name: `KV_${from}`, ...external };
+      await api(`STREAM.CREATE.KV_${to}`, { name: `KV_${to}`, mirror, mirror_direct: true, ...common });
 
-    const stream = streamKey(domainName(''), account, streamName(`KV_${to}`));
-    // The subject takes a moment to propagate to the other domain after the stream is created.
-    const write = (key: string, write: KeyWriteArgs['write']) =>
-      waitFor(
-        async () => {
-          const written = await client.ask('keyWrite', { stream, key, write });
-          return written.ok ? written.value : null;
-        },
-        { what: `a change of ${key}` },
-      );
-    const put = (value: string) =>
-      write('a.b', { kind: 'put', value: new TextEncoder().encode(value), revision: null });
-    expect(await put('1')).toEqual({ revision: 1 });
-    expect(await put('2')).toEqual({ revision: 2 });
-    await write('gone', { kind: 'delete', revision: null });
+      const stream = streamKey(domainName(''), account, streamName(`KV_${to}`));
+      const upstream = streamKey(domainName(domainText), account, streamName(`KV_${from}`));
+      // The subject takes a moment to propagate to the other domain after the stream is created.
+      const write = (key: string, write: KeyWriteArgs['write']) =>
+        waitFor(
+          async () => {
+            const written = await client.ask('keyWrite', { stream: upstream, key, write });
+            return written.ok ? written.value : null;
+          },
+          { what: `a change of ${key}` },
+        );
+      const put = (value: string) =>
+        write('a.b', { kind: 'put', value: new TextEncoder().encode(value), revision: null });
+      expect(await put('1')).toEqual({ revision: 1 });
+      expect(await put('2')).toEqual({ revision: 2 });
+      await write('gone', { kind: 'delete', revision: null });
+      for (const kind of ['put', 'delete', 'purge'] as const) {
+        const change = { kind, value: new Uint8Array(), revision: null };
+        expect(await client.ask('keyWrite', { stream, key: 'a.b', write: change })).toMatchObject({
+          error: { reason: 'mirror' },
+        });
+      }
 
-    const job = await client.value('startJob', { kind: 'keys', args: { stream, filter: '>' } });
-    const seen = new Map<string, string>();
-    const isSeen = (wanted: object) => (news: JobUpdate) => {
-      if (news.report.kind === 'keys') news.report.changed.forEach((row) => seen.set(row.key, row.operation));
-      return JSON.stringify(Object.fromEntries([...seen].sort())) === JSON.stringify(wanted);
-    };
-    await follow(client.value, job, isSeen({ 'a.b': 'put', gone: 'delete' }));
-    const history = await client.value('keyHistory', { stream, key: 'a.b' });
-    expect(history.map(({ key, value }) => [key, new TextDecoder().decode(value)])).toEqual([
-      ['a.b', '2'],
-      ['a.b', '1'],
-    ]);
-    await write('a.b', { kind: 'purge', revision: null });
-    await follow(client.value, job, isSeen({ 'a.b': 'purge', gone: 'delete' }));
-    await client.value('stopJob', job);
-  });
+      const job = await client.value('startJob', { kind: 'keys', args: { stream, filter: '>' } });
+      const seen = new Map<string, string>();
+      const isSeen = (wanted: object) => (news: JobUpdate) => {
+        if (news.report.kind === 'keys') news.report.changed.forEach((row) => seen.set(row.key, row.operation));
+        return JSON.stringify(Object.fromEntries([...seen].sort())) === JSON.stringify(wanted);
+      };
+      await follow(client.value, job, isSeen({ 'a.b': 'put', gone: 'delete' }));
+      const history = await client.value('keyHistory', { stream, key: 'a.b' });
+      expect(history.map(({ key, value }) => [key, new TextDecoder().decode(value)])).toEqual([
+        ['a.b', '2'],
+        ['a.b', '1'],
+      ]);
+      await write('a.b', { kind: 'purge', revision: null });
+      await follow(client.value, job, isSeen({ 'a.b': 'purge', gone: 'delete' }));
+      await client.value('stopJob', job);
+    },
+  );
 });

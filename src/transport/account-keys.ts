@@ -1,7 +1,7 @@
 import type { JetStreamClient, KV, KvEntry, KvPutOptions, NatsConnection } from 'nats.ws';
 import { bucketOf } from '../domain/base/bucket-names';
 import type { Clock } from '../domain/base/clock';
-import type { Result } from '../lib/result';
+import { ok, type Result } from '../lib/result';
 import { jetstream, runStoreOperation, type BucketAddress, type Intent, type StoreFault } from './account-stores';
 import { onAllDelivered } from './all-delivered';
 import { onAbort } from './listeners';
@@ -55,8 +55,8 @@ export async function withKeys<T>(
   intent: Intent,
   run: (keys: BucketKeys) => Promise<T>,
 ): Promise<Result<T, StoreFault>> {
-  // A separate read, so that a missing response means that nothing was changed.
-  const found = await runStoreOperation(transport, 'read', (native) => keysPlace(native, place, intent));
+  const found =
+    intent === 'read' ? await runStoreOperation(transport, 'read', (native) => keysPlace(native, place)) : ok(place);
   if (!found.ok) return found;
   return runStoreOperation(transport, intent, (native) =>
     run(keysOf(jetstream(native, found.value.api), found.value, streamOf(place))),
@@ -65,16 +65,12 @@ export async function withKeys<T>(
 
 const streamOf = ({ bucket }: BucketAddress) => `KV_${bucket}`;
 
-/**
- * Resolves the bucket whose name is in the keys' subjects. A mirror keeps its upstream's subjects unless it transforms
- * them, and only the upstream accepts writes, in its own domain.
- */
-async function keysPlace(native: NatsConnection, place: BucketAddress, intent: Intent): Promise<BucketAddress> {
+/** The bucket whose name is in the keys' subjects. A mirror keeps its upstream's subjects unless it transforms them. */
+async function keysPlace(native: NatsConnection, place: BucketAddress): Promise<BucketAddress> {
   const manager = await jetstream(native, place.api).jetstreamManager(false);
   const { mirror } = (await manager.streams.info(streamOf(place))).config;
   const upstream = bucketOf(mirror?.name ?? '');
   if (mirror === undefined || upstream?.kind !== 'keyValue') return place;
-  if (intent === 'change') return { api: mirror.external?.api || place.api, bucket: upstream.name };
   return mirror.subject_transforms === undefined ? { api: place.api, bucket: upstream.name } : place;
 }
 

@@ -23,6 +23,8 @@ export interface Upload {
   readonly name: string;
   readonly description: string;
   readonly content: FileSource;
+  /** Of the entry that it overwrites. 0: there is none. */
+  readonly revision: number;
 }
 
 /** Progress callbacks of an upload. */
@@ -43,7 +45,7 @@ export interface UploadListener {
 export function putObject(
   transport: Transport,
   { api, bucket }: BucketAddress,
-  { entry, name, description, content }: Upload,
+  { entry, name, description, content, revision }: Upload,
   listener: UploadListener,
   signal: AbortSignal,
 ): Promise<Result<unknown, StoreFault>> {
@@ -69,7 +71,7 @@ export function putObject(
       mtime: new Date().toISOString(),
       deleted: false,
     };
-    await writeEntry(client, entrySubject(bucket, entry), JSON.stringify(info), { timeout: chunkTimeout });
+    await writeEntry(client, entrySubject(bucket, entry), JSON.stringify(info), revision, { timeout: chunkTimeout });
     // The new object is complete, even if the old chunks stay.
     if (oldId !== null) await purgeChunks(client, bucket, oldId).catch(() => undefined);
     const stored = await entryFields(client, bucket, entry);

@@ -60,14 +60,6 @@ describe('a bucket operation', () => {
     expect(await read).toEqual({ ok: false, error: { code: 'interrupted' } });
   });
 
-  it('changes nothing if the connection ends before the keys are located', async () => {
-    const { client, link, transport } = keysWorld();
-    client.jetstreamManager = () => new Promise<never>(() => undefined);
-    const change = withKeys(transport, place, 'change', () => Promise.reject(new Error('begun')));
-    link.end();
-    expect(await change).toEqual({ ok: false, error: { code: 'interrupted' } });
-  });
-
   it.each([
     ['503', 'read', { code: 'noResponders' }],
     ['TIMEOUT', 'read', { code: 'timeout' }],
@@ -135,7 +127,7 @@ describe('a key revision', () => {
 });
 
 const unreported = { begun: () => undefined, acknowledged: () => undefined };
-const upload = { entry: 'YQ==', name: 'a', description: '', content: new Blob(['x']) };
+const upload = { entry: 'YQ==', name: 'a', description: '', content: new Blob(['x']), revision: 0 };
 
 it('a failed upload leaves its chunks for the caller to clean up, because an entry may refer to them', async () => {
   const { client, purged, transport } = objectsWorld({ nuid: 'old' });

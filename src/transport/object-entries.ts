@@ -20,6 +20,8 @@ export interface StoredEntry {
   readonly entry: string;
   /** Untrusted: any client of the account may have written it. */
   readonly body: Uint8Array;
+  /** Its sequence. */
+  readonly revision: number;
 }
 
 const streamOf = (bucket: string) => `OBJ_${bucket}`;
@@ -44,8 +46,8 @@ export function listEntries(
     const all = entrySubject(bucket, '>');
     if ((await newest(client, bucket, all)) === null) return null;
     const latest = consumerOpts().deliverLastPerSubject();
-    await readInOrder(native, { api, bucket }, all, latest, ({ subject, data }) =>
-      take({ entry: subject.slice(all.length - 1), body: data }),
+    await readInOrder(native, { api, bucket }, all, latest, ({ subject, data, seq }) =>
+      take({ entry: subject.slice(all.length - 1), body: data, revision: seq }),
     );
     return null;
   });
@@ -90,36 +92,38 @@ export function readEntry(
   transport: Transport,
   { api, bucket }: BucketAddress,
   entry: string,
-): Promise<Result<Uint8Array | null, StoreFault>> {
+): Promise<Result<Omit<StoredEntry, 'entry'> | null, StoreFault>> {
   return runStoreOperation(transport, 'read', (native) =>
     newest(jetstream(native, api), bucket, entrySubject(bucket, entry)),
   );
 }
 
-/** Replaces an entry, and purges the chunks on one subject. */
+/** Replaces this revision of an entry, and purges the chunks on one subject. */
 export function replaceEntry(
   transport: Transport,
   { api, bucket }: BucketAddress,
-  { entry, body }: StoredEntry,
+  { entry, body, revision }: StoredEntry,
   chunksId: string,
 ): Promise<Result<null, StoreFault>> {
   return runStoreOperation(transport, 'change', async (native) => {
     const client = jetstream(native, api);
-    await writeEntry(client, entrySubject(bucket, entry), body);
+    await writeEntry(client, entrySubject(bucket, entry), body, revision);
     await purgeChunks(client, bucket, chunksId);
     return null;
   });
 }
 
+/** The server refuses it unless the entry is still at `revision`. 0: there is none. */
 export async function writeEntry(
   client: JetStreamClient,
   subject: string,
   body: Uint8Array | string,
+  revision: number,
   options?: Pick<JetStreamPublishOptions, 'timeout'>,
 ): Promise<void> {
   const rollup = headers();
   rollup.set('Nats-Rollup', 'sub');
-  await client.publish(subject, body, { ...options, headers: rollup });
+  await client.publish(subject, body, { ...options, headers: rollup, expect: { lastSubjectSequence: revision } });
 }
 
 export async function purgeChunks(client: JetStreamClient, bucket: string, chunksId: string): Promise<void> {
@@ -129,9 +133,9 @@ export async function purgeChunks(client: JetStreamClient, bucket: string, chunk
 
 /** The untrusted fields of an entry. `null`: it does not exist. */
 export async function entryFields(client: JetStreamClient, bucket: string, entry: string) {
-  const body = await newest(client, bucket, entrySubject(bucket, entry));
-  if (body === null) return null;
-  const fields: unknown = JSON.parse(new TextDecoder().decode(body));
+  const found = await newest(client, bucket, entrySubject(bucket, entry));
+  if (found === null) return null;
+  const fields: unknown = JSON.parse(new TextDecoder().decode(found.body));
   if (!isRecord(fields)) throw new Error('the entry of the object is unreadable');
   return fields;
 }
@@ -148,10 +152,11 @@ export function chunksIdOf({ nuid }: Readonly<Record<string, unknown>>): string 
  */
 const nothingFound = 10037;
 
-async function newest(client: JetStreamClient, bucket: string, subject: string): Promise<Uint8Array | null> {
+async function newest(client: JetStreamClient, bucket: string, subject: string) {
   try {
     const manager = await client.jetstreamManager(false);
-    return (await manager.streams.getMessage(streamOf(bucket), { last_by_subj: subject })).data;
+    const { data, seq } = await manager.streams.getMessage(streamOf(bucket), { last_by_subj: subject });
+    return { body: data, revision: seq };
   } catch (error) {
     if (error instanceof NatsError && error.api_error?.err_code === nothingFound) return null;
     throw error;

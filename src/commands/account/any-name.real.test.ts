@@ -108,7 +108,7 @@ describeLines('2.10')('unusual names on nats-server %s', (line) => {
       expect((await client.value('objectList', { stream })).objects).toMatchObject([{ name, misnamed: false }]);
       const { report } = await finish(client, { kind: 'download', args: { stream, entry, name } });
       expect(report).toMatchObject({ object: { name }, bytes: bytes(name).length });
-      await client.value('objectDelete', { stream, entry });
+      await client.value('objectDelete', { stream, entry, revision: null });
     }
   });
 

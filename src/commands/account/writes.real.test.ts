@@ -45,7 +45,7 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
     const object = { stream: store, name: 'ü.txt', entry: entryOf('ü.txt') };
     await finish(client, { kind: 'upload', args: { ...object, description: 'secret', content: new Blob(['secret']) } });
     await finish(client, { kind: 'download', args: object });
-    await value('objectDelete', object);
+    await value('objectDelete', { ...object, revision: null });
     await finish(client, { kind: 'backup', args: { stream, consumers: false, check: false } });
     await value('messageLines', { stream, from: 2, to: 2, filter: '', maxMessages: 9, only: null });
     await value('message', { stream, at: { kind: 'sequence', seq: 1 } });

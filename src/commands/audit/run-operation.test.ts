@@ -50,7 +50,7 @@ function session(trouble: Trouble, policy: AuditPolicy = 'required') {
 }
 
 const stream = '\nAPP\nS';
-const deletion = { stream, entry: 'YQ==' };
+const deletion = { stream, entry: 'YQ==', revision: null };
 const range = { stream, from: 1, to: 9, filter: '' };
 
 it('a write runs between its two records', async () => {

@@ -10,6 +10,7 @@ import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
 import type { KeyRow } from '../../domain/buckets/buckets';
 import type { JobId, JobUpdate } from '../../domain/account/client-queries';
+import type { Count } from '../../domain/base/count';
 import { entryOf } from '../../domain/buckets/object-entry';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
@@ -271,12 +272,59 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     if (report.kind !== 'download' || !(report.content instanceof Blob)) throw new Error('nothing was read');
     expect(Buffer.compare(Buffer.from(await report.content.arrayBuffer()), Buffer.from(file))).toBe(0);
 
-    expect(await ask('objectDelete', { ...bucket, entry })).toEqual({ ok: true, value: null });
+    expect(await ask('objectDelete', { ...bucket, entry, revision: null })).toEqual({ ok: true, value: null });
     await even('OBJ_files');
     expect(await value('objectList', bucket)).toMatchObject({ objects: [], unreadable: 0 });
     expect(await objects.getBlob('a file.bin')).toBeNull();
     const gone = await value('startJob', { kind: 'download', args: { ...bucket, entry, name: 'a file.bin' } });
     expect(await follow(value, gone, ended)).toMatchObject({ end: { kind: 'failed', failure: { kind: 'refused' } } });
+  });
+
+  it('an object that was replaced since it was listed is neither deleted nor replaced', async () => {
+    const { ask, value } = await client();
+    const bucket = { stream: stream('OBJ_files') };
+    const objects = await outside.jetstream().views.os('files');
+    const name = 'contested';
+    const put = async (body: string) => {
+      await objects.putBlob({ name }, bytes(body));
+      await even('OBJ_files');
+    };
+    const listed = async () => (await value('objectList', bucket)).objects.find((one) => one.name === name)!;
+    const stored = async () => {
+      await even('OBJ_files');
+      return text((await objects.getBlob(name)) ?? new Uint8Array());
+    };
+    const replace = async (replaces: Count) => {
+      const args = { ...bucket, name, description: '', content: new Blob(['ours']), replaces };
+      return (await follow(value, await value('startJob', { kind: 'upload', args }), ended)).end;
+    };
+    await put('seen');
+    const { entry, revision } = await listed();
+    await put('unseen');
+    const deleted = await ask('objectDelete', { ...bucket, entry, revision });
+    expect(await stored()).toBe('unseen');
+    const replaced = await replace(revision);
+    expect(await stored()).toBe('unseen');
+    const error = { reason: 'objectChanged' };
+    expect([deleted, replaced]).toMatchObject([{ error }, { failure: error }]);
+
+    // The other client writes while the file is read.
+    const arrayBuffer = () => put('meanwhile').then(() => new ArrayBuffer(1));
+    const slow = Object.assign(new Blob(['x']), { slice: () => ({ arrayBuffer }) });
+    const { deps, senders } = await ownSenders();
+    const args = { ...bucket, name, description: '', content: slow, replaces: (await listed()).revision };
+    const begin = uploadJob({ ...deps, senders }, args);
+    if (!begin.ok) throw new Error(begin.error.kind);
+    const { signal } = new AbortController();
+    const { run } = begin.value({ signal, changed: () => 0, pause: () => Promise.resolve() });
+    expect(await run()).toMatchObject({ code: 10071 });
+    senders.stop();
+    expect(await stored()).toBe('meanwhile');
+
+    expect(await replace((await listed()).revision)).toEqual({ kind: 'done' });
+    expect(await stored()).toBe('ours');
+    await value('objectDelete', { ...bucket, entry, revision: (await listed()).revision });
+    expect(await stored()).toBe('');
   });
 
   it('a corrupt chunk, a full store or a missing store reports no success and creates nothing', async () => {
@@ -320,7 +368,7 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     await outside.jetstream().publish(`$O.files.M.${btoa('every')}`, JSON.stringify(entry));
     await even('OBJ_files');
     const refused = { error: { kind: 'unreadable' } };
-    expect(await ask('objectDelete', { ...bucket, entry: btoa('every') })).toMatchObject(refused);
+    expect(await ask('objectDelete', { ...bucket, entry: btoa('every'), revision: null })).toMatchObject(refused);
     const args = { ...bucket, name: 'every', description: '', content: new Blob([content(10)]) };
     const up = await value('startJob', { kind: 'upload', args });
     expect(await follow(value, up, ended)).toMatchObject({ end: { kind: 'failed', failure: refused.error } });
@@ -337,7 +385,7 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     const about = (entry: string, body: string | Uint8Array) =>
       outside.jetstream().publish(`$O.files.M.${entry}`, typeof body === 'string' ? bytes(body) : body);
     const upload = async (name: string) => {
-      const args = { ...bucket, name, description: '', content: new Blob([content(300_000)]), replaces: true } as const;
+      const args = { ...bucket, name, description: '', content: new Blob([content(300_000)]) };
       const done = await follow(value, await value('startJob', { kind: 'upload', args }), ended);
       await even('OBJ_files');
       return done;
@@ -364,17 +412,25 @@ describeLines('2.10')('buckets on nats-server %s', (line) => {
     );
 
     // Deleting or replacing an entry whose ID matches all chunks must not remove the chunks of other objects.
-    expect(await ask('objectDelete', { ...bucket, entry: entryOf('all') })).toEqual({
+    expect(await ask('objectDelete', { ...bucket, entry: entryOf('all'), revision: null })).toEqual({
       ok: false,
       error: { kind: 'unreadable' },
     });
     expect(await upload('all')).toMatchObject({ end: { kind: 'failed', failure: { kind: 'unreadable' } } });
-    expect(await ask('objectDelete', { ...bucket, entry: '>' })).toMatchObject({ error: { kind: 'unsendable' } });
-    expect(await ask('objectDelete', { ...bucket, entry: 'b3RoZXI=' })).toEqual({ ok: true, value: null });
+    expect(await ask('objectDelete', { ...bucket, entry: '>', revision: null })).toMatchObject({
+      error: { kind: 'unsendable' },
+    });
+    expect(await ask('objectDelete', { ...bucket, entry: 'b3RoZXI=', revision: null })).toEqual({
+      ok: true,
+      value: null,
+    });
     await even('OBJ_files');
     for (const name of names) expect(await read(name)).toMatchObject({ end: { kind: 'done' } });
     for (const name of names)
-      expect(await ask('objectDelete', { ...bucket, entry: entryOf(name) })).toEqual({ ok: true, value: null });
+      expect(await ask('objectDelete', { ...bucket, entry: entryOf(name), revision: null })).toEqual({
+        ok: true,
+        value: null,
+      });
     await even('OBJ_files');
     expect((await value('objectList', bucket)).objects.map(({ name }) => name)).toEqual(['large']);
     await empty();

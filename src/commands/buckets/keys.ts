@@ -5,6 +5,7 @@ import { err, ok } from '../../lib/result';
 import { keyHistory as readHistory, withKeys, type StoredKey } from '../../transport/account-keys';
 import type { PipelineDeps } from '../deps';
 import type { Queried } from '../account/api-request';
+import { mirrorRefusal } from './mirror-refusal';
 import { keyRowOf } from './watched-keys';
 import { clientFailure, ownBucket } from '../account/own-connection';
 import { batchBytes } from '../messages/scan-forward';
@@ -59,6 +60,8 @@ export async function keyWrite(
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
+  const refusal = await mirrorRefusal(deps, stream);
+  if (refusal !== null) return err(refusal);
   const expected = write.revision === null ? {} : { previousSeq: Number(write.revision) };
   const written = await withKeys(transport, place, 'change', async (keys) => {
     if (write.kind === 'put') return keys.put(key, write.value, expected);

@@ -1,12 +1,14 @@
 import {
   maxEntryBytes,
   maxObjects,
+  type ListedObject,
   type ObjectList,
   type ObjectRow,
   type TransferReport,
 } from '../../domain/buckets/buckets';
 import type { BucketArgs } from '../../domain/account/client-queries';
 import { entryOf, isPlainToken } from '../../domain/buckets/object-entry';
+import type { Count } from '../../domain/base/count';
 import type { FinishedFile, SinkFault } from '../../domain/base/files';
 import { err, ok } from '../../lib/result';
 import type { BucketAddress } from '../../transport/account-stores';
@@ -16,15 +18,16 @@ import { objectInfo, type ObjectInfo } from '../../wire/ops/object-info';
 import type { PipelineDeps } from '../deps';
 import type { Queried } from '../account/api-request';
 import { clientFailure, ownBucket, writableObjectStore } from '../account/own-connection';
+import { mirrorRefusal } from './mirror-refusal';
 
 /** Lists the objects in a store. Undecodable entries are counted, and a bad entry never affects the others. */
 export async function objectList(deps: PipelineDeps, { stream }: BucketArgs): Queried<ObjectList> {
   const bucket = ownBucket(deps, stream, 'OBJ_');
   if (!bucket.ok) return bucket;
   const { transport, place } = bucket.value;
-  const objects: ObjectRow[] = [];
+  const objects: ListedObject[] = [];
   const state = { unreadable: 0, cut: false, bytes: 0 };
-  const listed = await listEntries(transport, place, ({ entry, body }) => {
+  const listed = await listEntries(transport, place, ({ entry, body, revision }) => {
     state.bytes += body.byteLength;
     state.cut = objects.length >= maxObjects || state.bytes > maxEntryBytes;
     if (state.cut) return false;
@@ -32,42 +35,50 @@ export async function objectList(deps: PipelineDeps, { stream }: BucketArgs): Qu
     if (body.byteLength === 0) return true;
     const read = isPlainToken(entry) ? objectInfo.read(body) : null;
     if (read?.ok !== true) state.unreadable += 1;
-    else if (!read.value.deleted) objects.push(rowOf(entry, read.value));
+    else if (!read.value.deleted) objects.push({ ...rowOf(entry, read.value), revision });
     return true;
   });
   if (!listed.ok) return err(clientFailure(listed.error));
   return ok({ objects, unreadable: state.unreadable, cut: state.cut });
 }
 
-/** Deletes an object and its chunks. */
+/** Deletes an object and its chunks, if it is still at this revision. `null`: at any. */
 export async function objectDelete(
   deps: PipelineDeps,
-  { stream, entry }: BucketArgs & { readonly entry: string },
+  { stream, entry, revision }: BucketArgs & { readonly entry: string; readonly revision: Count | null },
 ): Queried<null> {
   const bucket = writableObjectStore(deps, stream);
   if (!bucket.ok) return bucket;
   if (!isPlainToken(entry)) return err({ kind: 'unsendable' });
   const { transport, place } = bucket.value;
+  const refusal = await mirrorRefusal(deps, stream);
+  if (refusal !== null) return err(refusal);
   const found = await entryAt(transport, place, entry);
   if (!found.ok) return found;
   if (found.value === null) return ok(null);
+  if (revision !== null && revision !== found.value.revision) return err({ kind: 'notSent', reason: 'objectChanged' });
   const { object, nuid } = found.value;
   // The same format that clients write.
   const about = { name: object.name, description: object.description, bucket: place.bucket, nuid };
   const gone = { ...about, size: 0, chunks: 0, digest: '', mtime: object.modified, deleted: true };
   const body = new TextEncoder().encode(JSON.stringify(gone));
   // A link has no chunks, so purge a name that no chunk has.
-  const deleted = await replaceEntry(transport, place, { entry, body }, nuid === '' ? 'none' : nuid);
+  const marker = { entry, body, revision: found.value.revision };
+  const deleted = await replaceEntry(transport, place, marker, nuid === '' ? 'none' : nuid);
   return deleted.ok ? ok(null) : err(clientFailure(deleted.error));
 }
 
 /** `null`: there is no such object, not even a deleted one. */
-export async function entryAt(transport: Transport, place: BucketAddress, entry: string): Queried<ObjectInfo | null> {
-  const body = await readEntry(transport, place, entry);
-  if (!body.ok) return err(clientFailure(body.error));
-  if (body.value === null) return ok(null);
-  const read = objectInfo.read(body.value);
-  return read.ok ? ok(read.value) : err({ kind: 'unreadable' });
+export async function entryAt(
+  transport: Transport,
+  place: BucketAddress,
+  entry: string,
+): Queried<(ObjectInfo & { readonly revision: number }) | null> {
+  const found = await readEntry(transport, place, entry);
+  if (!found.ok) return err(clientFailure(found.error));
+  if (found.value === null) return ok(null);
+  const read = objectInfo.read(found.value.body);
+  return read.ok ? ok({ ...read.value, revision: found.value.revision }) : err({ kind: 'unreadable' });
 }
 
 /** Tracks the progress of a file transfer. */

@@ -7,6 +7,7 @@ import type { BucketAddress } from '../../transport/account-stores';
 import type { Transport } from '../../transport/transport';
 import type { PipelineDeps } from '../deps';
 import type { JobStarter } from '../account/jobs';
+import { mirrorRefusal } from './mirror-refusal';
 import { entryAt, readRow, rowOf, Transfer } from './objects';
 import { clientFailure, writableObjectStore } from '../account/own-connection';
 import { cleanUpChunks } from './purge-chunks';
@@ -35,18 +36,21 @@ async function upload(
   transfer: Transfer,
   signal: AbortSignal,
 ): Promise<AccountQueryFailure | 'done'> {
+  const refusal = await mirrorRefusal(deps, stream);
+  if (refusal !== null) return refusal;
   const entry = entryOf(name);
   // The old object's chunks are removed afterwards, so its entry must identify them unambiguously.
   const before = await entryAt(transport, place, entry);
   if (!before.ok) return before.error;
-  if (before.value?.deleted === false && replaces !== true)
-    return { kind: 'notSent', reason: 'replacementUnconfirmed' };
+  const revision = before.value?.revision ?? 0;
+  if (before.value?.deleted === false && replaces !== revision)
+    return { kind: 'notSent', reason: replaces === undefined ? 'replacementUnconfirmed' : 'objectChanged' };
   const begun = new Set<string>();
   const listener = {
     begun: (subject: string) => void begun.add(subject),
     acknowledged: (bytes: number) => transfer.at(bytes),
   };
-  const put = await putObject(transport, place, { entry, name, description, content }, listener, signal);
+  const put = await putObject(transport, place, { entry, name, description, content, revision }, listener, signal);
   if (put.ok) {
     transfer.done(readRow(entry, put.value), null);
     return 'done';

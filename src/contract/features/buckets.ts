@@ -54,7 +54,7 @@ export const bucketsContract = {
   }),
   'query:objectDelete': operation({
     access: purging,
-    args: v.object({ stream, entry: text }),
+    args: v.object({ stream, entry: text, revision }),
     value: typed<null>(),
     audit: {
       entry: ({ stream, entry }) => ({ kind: 'objectDelete', stream, item: nameOfEntry(entry) }),

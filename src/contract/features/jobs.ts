@@ -6,7 +6,7 @@ import { maxWatchDuration } from '../../domain/live-subjects/watch';
 import { maxPublishCount, type PublishManyArgs } from '../../domain/publishing/publish';
 import type { AuditedOperation, OperationTally } from '../../domain/actions/audit/operation';
 import { confirmedPlan } from '../arguments/command-reader';
-import { account, byKind, file, files, finite, shape, stream, text, upTo, whole } from '../arguments/fields';
+import { account, byKind, count, file, files, finite, shape, stream, text, upTo, whole } from '../arguments/fields';
 import { limited } from '../arguments/reading';
 import { failed, outcomeOfFailure, stopped, unconfirmed, type OperationEnding } from '../audit-rule';
 import { mayRemove } from '../command-rights';
@@ -37,7 +37,7 @@ const anyJob = byKind<JobRequest>({
       name: text,
       description: v.string(),
       content: file,
-      replaces: v.exactOptional(limited(v.literal(true), mayRemove)),
+      replaces: v.exactOptional(limited(count, mayRemove)),
     }),
   },
   download: { args: shape<JobArgs<'download'>>({ stream, entry: text, name: text }) },

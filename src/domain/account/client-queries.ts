@@ -37,8 +37,8 @@ export interface UploadArgs {
   readonly name: string;
   readonly description: string;
   readonly content: FileSource;
-  /** It may replace an object of this name, which purges that object's chunks. */
-  readonly replaces?: true;
+  /** The revision of the object of this name that it may replace, which purges that object's chunks. */
+  readonly replaces?: Count;
 }
 
 export type JobId = number;

@@ -40,6 +40,8 @@ export type AccountQueryFailure =
         | SubjectRefusal
         | LiveSubjectRefusal
         | 'rollupUnconfirmed'
+        | 'mirror'
+        | 'objectChanged'
         | 'wouldDisplace'
         | 'wouldCancelSchedule'
         | 'replacementUnconfirmed';

@@ -77,6 +77,11 @@ export interface ObjectRow {
   readonly link: { readonly bucket: string; readonly name: string } | null;
 }
 
+export interface ListedObject extends ObjectRow {
+  /** The sequence of its entry. */
+  readonly revision: Count;
+}
+
 /** Metadata entries and headers shown per object. */
 export const maxObjectDetails = 100;
 
@@ -86,7 +91,7 @@ export const maxEntryBytes = 64 * 1024 * 1024;
 
 /** The contents of an object store. */
 export interface ObjectList {
-  readonly objects: readonly ObjectRow[];
+  readonly objects: readonly ListedObject[];
   /** Entries that no client could parse. */
   readonly unreadable: number;
   /** The list is truncated. */

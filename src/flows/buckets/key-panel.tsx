@@ -23,8 +23,9 @@ import { useThrottled } from '../../ui/use-throttled';
 import { PreviewText } from '../../widgets/messages/preview-text';
 import { Name } from '../../widgets/name';
 import { describeQueryFailure } from '../account/failure-text';
-import { KeyRemoveDialog } from './key-remove-dialog';
+import { KeyRemoveDialog, type KeyRemoveDialogProps } from './key-remove-dialog';
 import { KeyWriteDialog } from './key-write-dialog';
+import { useMirrorRefusal } from './use-mirror-refusal';
 
 export interface KeyPanelProps {
   readonly stream: StreamKey;
@@ -43,7 +44,8 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
   const [isWriting, setWriting] = useKeptState(`write key\n${stream}\n${name}`, v.boolean(), () => false);
   const mayWrite = useMay('query:keyWrite');
   const mayPurge = useMayRemove();
-  const [removal, setRemoval] = useState<'delete' | 'purge' | null>(null);
+  const asMirror = useMirrorRefusal(stream);
+  const [removal, setRemoval] = useState<Pick<KeyRemoveDialogProps, 'kind' | 'revision'> | null>(null);
   // The watched revision is part of the query, so a change refetches. It is throttled because each fetch creates a
   // consumer.
   const seen = useThrottled(revision === null ? '' : String(revision), refetchThrottleMs);
@@ -90,7 +92,7 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
           )}
           <div className="flex flex-wrap gap-2">
             {mayWrite && (
-              <Button refused={refused} onClick={() => setWriting(true)}>
+              <Button refused={asMirror ?? refused} onClick={() => setWriting(true)}>
                 {t('buckets:keys.edit')}
               </Button>
             )}
@@ -101,8 +103,16 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
             )}
             {newest !== undefined && isConnected && mayWrite && (
               <>
-                {keyExists && <Button onClick={() => setRemoval('delete')}>{t('buckets:keys.delete')}</Button>}
-                {mayPurge && <Button onClick={() => setRemoval('purge')}>{t('buckets:keys.purge')}</Button>}
+                {keyExists && (
+                  <Button refused={asMirror} onClick={() => setRemoval({ kind: 'delete', revision: newest.revision })}>
+                    {t('buckets:keys.delete')}
+                  </Button>
+                )}
+                {mayPurge && (
+                  <Button refused={asMirror} onClick={() => setRemoval({ kind: 'purge', revision: newest.revision })}>
+                    {t('buckets:keys.purge')}
+                  </Button>
+                )}
               </>
             )}
           </div>
@@ -124,9 +134,7 @@ export function KeyPanel({ stream, name, revision, isConnected }: KeyPanelProps)
           onClose={close}
         />
       )}
-      {removal !== null && newest !== undefined && (
-        <KeyRemoveDialog stream={stream} name={name} kind={removal} revision={newest.revision} onClose={close} />
-      )}
+      {removal !== null && <KeyRemoveDialog stream={stream} name={name} {...removal} onClose={close} />}
     </div>
   );
 }

@@ -32,6 +32,7 @@ import { ConnectionNotice } from '../account/connection-notice';
 import { describeQueryFailure } from '../account/failure-text';
 import { KeyPanel } from './key-panel';
 import { KeyWriteDialog } from './key-write-dialog';
+import { useMirrorRefusal } from './use-mirror-refusal';
 
 /** `key`: the selected key. `watch`: the pattern of watched keys. */
 const search = v.object({
@@ -53,6 +54,7 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
   const watch = unescaped(pattern);
   const [isNew, setNew] = useKeptState(`new key\n${stream}`, v.boolean(), () => false);
   const mayWrite = useMay('query:keyWrite');
+  const asMirror = useMirrorRefusal(stream);
   const keys = useKeys(stream, at.watch, own === 'live', useIncarnation(stream));
   const columns = useMemo(() => keyColumns(t), [t]);
   const shown = useMemo(
@@ -69,13 +71,13 @@ export function KeysScreen({ stream }: { readonly stream: StreamKey }) {
   return (
     <Page
       title={t('buckets:keys.title', { bucket: literal(bucket) })}
-      lead={t('buckets:keys.lead', { stream: literal(place.name) })}
+      lead={asMirror ?? t('buckets:keys.lead', { stream: literal(place.name) })}
       actions={
         <>
           {mayWrite && (
             <Button
               look="primary"
-              refused={own === 'live' ? undefined : t('client:connection.refused')}
+              refused={own === 'live' ? asMirror : t('client:connection.refused')}
               onClick={() => setNew(true)}
             >
               {t('buckets:keys.new')}

@@ -1,5 +1,6 @@
 import { useState } from 'react';
-import type { ObjectRow } from '../../domain/buckets/buckets';
+import type { ListedObject } from '../../domain/buckets/buckets';
+import type { Count } from '../../domain/base/count';
 import type { StreamKey } from '../../domain/base/ids';
 import { useRunAccountQuery } from '../../state/account/use-account-query';
 import { useJob } from '../../state/actions/use-job';
@@ -15,10 +16,11 @@ import { Name } from '../../widgets/name';
 import { named, useQuestion } from '../guard/questions';
 import { ConfirmDialog } from '../account/confirm-dialog';
 import { formatModified } from './modified-text';
+import { useMirrorRefusal } from './use-mirror-refusal';
 
 export interface ObjectPanelProps {
   readonly stream: StreamKey;
-  readonly object: ObjectRow;
+  readonly object: ListedObject;
   readonly canChange: boolean;
 }
 
@@ -29,7 +31,8 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
   const download = useJob('download', stream);
   const mayDelete = useMay('query:objectDelete');
   const question = useQuestion({ bucket: stream });
-  const [isDeleting, setDeleting] = useState(false);
+  const asMirror = useMirrorRefusal(stream);
+  const [revisionToDelete, setRevisionToDelete] = useState<Count | null>(null);
   const { entry, name, misnamed, more, description, size, chunks, digest, modified, metadata, headers, link } = object;
   const isBusy = download.view.state === 'running' || download.view.state === 'starting';
   const pairs = [...Object.entries(metadata), ...headers];
@@ -70,21 +73,24 @@ export function ObjectPanel({ stream, object, canChange }: ObjectPanelProps) {
             </Button>
           )}
           {mayDelete && (
-            <Button refused={canChange ? undefined : t('client:connection.refused')} onClick={() => setDeleting(true)}>
+            <Button
+              refused={canChange ? asMirror : t('client:connection.refused')}
+              onClick={() => setRevisionToDelete(object.revision)}
+            >
               {t('buckets:objects.delete')}
             </Button>
           )}
         </div>
       </div>
-      {isDeleting && (
+      {revisionToDelete !== null && (
         <ConfirmDialog
           title={t('buckets:objects.deleteTitle', { name: fullName(name) })}
           body={t('buckets:objects.deleteBody')}
           confirm={t('buckets:objects.deleteDo')}
           toType={name}
           question={() => question('objectDelete', 'guard:objectDelete', { name: named(name) })}
-          onConfirm={() => ask('objectDelete', { stream, entry })}
-          onClose={() => setDeleting(false)}
+          onConfirm={() => ask('objectDelete', { stream, entry, revision: revisionToDelete })}
+          onClose={() => setRevisionToDelete(null)}
         />
       )}
     </Panel>

@@ -35,6 +35,7 @@ import { ObjectPanel } from './object-panel';
 import { OrphanedChunksNotice } from './orphaned-chunks';
 import { Transfers } from './transfers';
 import { UploadDialog } from './upload-dialog';
+import { useMirrorRefusal } from './use-mirror-refusal';
 
 /** `object`: the selected object. */
 const search = v.object({ object: searchText(''), filter: searchText(''), sort: searchText('name') });
@@ -57,6 +58,8 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   );
   const upload = useJob('upload', stream).view.state;
   const isBusy = upload === 'starting' || upload === 'running';
+  const asMirror = useMirrorRefusal(stream);
+  const refused = isBusy ? t('buckets:objects.oneAtATime') : asMirror;
   const columns = useMemo(() => objectColumns(t), [t]);
   const found = lastResult?.value ?? null;
   const rows = found?.objects ?? [];
@@ -65,13 +68,13 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
   return (
     <Page
       title={t('buckets:objects.title', { bucket: literal(bucket) })}
-      lead={t('buckets:objects.lead', { stream: literal(place.name) })}
+      lead={asMirror ?? t('buckets:objects.lead', { stream: literal(place.name) })}
       actions={
         <>
           {mayUpload && (
             <Button
               look="primary"
-              refused={!isLive ? t('client:connection.refused') : isBusy ? t('buckets:objects.oneAtATime') : undefined}
+              refused={isLive ? refused : t('client:connection.refused')}
               onClick={() => setUploading(true)}
             >
               {t('buckets:objects.upload')}
@@ -152,14 +155,7 @@ export function ObjectsScreen({ stream }: { readonly stream: StreamKey }) {
           <ObjectPanel key={chosen.entry} stream={stream} object={chosen} canChange={isLive} />
         )}
       </div>
-      {isUploading && mayUpload && (
-        <UploadDialog
-          stream={stream}
-          known={rows.map(({ name }) => name)}
-          isPartial={found === null || found.cut}
-          onClose={() => setUploading(false)}
-        />
-      )}
+      {isUploading && mayUpload && <UploadDialog stream={stream} known={rows} onClose={() => setUploading(false)} />}
     </Page>
   );
 }

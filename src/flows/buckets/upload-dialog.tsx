@@ -1,6 +1,7 @@
 import { useId, useState } from 'react';
 import * as v from 'valibot';
-import { maxDownloadBytes } from '../../domain/buckets/buckets';
+import { maxDownloadBytes, type ListedObject } from '../../domain/buckets/buckets';
+import { entryOf } from '../../domain/buckets/object-entry';
 import type { StreamKey } from '../../domain/base/ids';
 import { useJob } from '../../state/actions/use-job';
 import { useMayRemove } from '../../state/sign-in/use-person';
@@ -19,15 +20,12 @@ import { useTypedName } from '../use-typed-name';
 
 export interface UploadDialogProps {
   readonly stream: StreamKey;
-  /** Names of existing objects. */
-  readonly known: readonly string[];
-  /** There may be other objects. */
-  readonly isPartial: boolean;
+  readonly known: readonly ListedObject[];
   readonly onClose: () => void;
 }
 
 /** Uploads a file to an object store. The file is read chunk by chunk while it is sent. */
-export function UploadDialog({ stream, known, isPartial, onClose }: UploadDialogProps) {
+export function UploadDialog({ stream, known, onClose }: UploadDialogProps) {
   const { t } = useTranslation();
   const form = useId();
   const upload = useJob('upload', stream);
@@ -37,13 +35,18 @@ export function UploadDialog({ stream, known, isPartial, onClose }: UploadDialog
   const isReady = file !== null && name.trim() !== '';
   const limit = formatBytes(maxDownloadBytes);
   const question = useQuestion({ bucket: stream });
-  const isTaken = known.includes(name.trim());
+  const wanted = entryOf(name.trim());
+  const listed = known.find(({ entry }) => entry === wanted);
+  // The list goes on changing. Only the object as it was when the form first named it may be replaced.
+  const [replaced, setReplaced] = useState(listed);
+  if (replaced?.entry !== listed?.entry) setReplaced(listed);
+  const isTaken = replaced !== undefined;
   const mayReplace = useMayRemove();
   const typed = useTypedName(name.trim());
   const replacing = !isTaken ? undefined : mayReplace ? typed.refused : t('removal:needsRight');
   const start = () => {
     if (!isReady || replacing !== undefined) return;
-    const replaces = mayReplace && (isTaken || isPartial) && ({ replaces: true } as const);
+    const replaces = isTaken && { replaces: replaced.revision };
     upload.start({ kind: 'upload', args: { stream, name: name.trim(), description, content: file, ...replaces } });
     onClose();
   };

@@ -113,8 +113,8 @@ it('purging a key, and deleting or replacing an object, need the scope of a purg
       query('keyWrite', { stream, key: 'k', write: { kind: 'delete', revision: null } }),
       query('startJob', { kind: 'upload', args: upload }),
       query('keyWrite', { stream, key: 'k', write: { kind: 'purge', revision: null } }),
-      query('startJob', { kind: 'upload', args: { ...upload, replaces: true } }),
-      query('objectDelete', { stream, entry: 'YQ==' }),
+      query('startJob', { kind: 'upload', args: { ...upload, replaces: 1 } }),
+      query('objectDelete', { stream, entry: 'YQ==', revision: 1 }),
       query('removeOwnerless', { stream }),
     ].map((answer) => answer === 'pass');
   };

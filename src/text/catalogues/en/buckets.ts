@@ -2,6 +2,7 @@
 export default {
   close: 'Close',
   cancel: 'Cancel',
+  mirror: 'This bucket is a mirror of {{origin}}. Make changes there.',
   keys: {
     title: 'Keys in {{bucket}}',
     lead: 'Key-value bucket, stored in stream {{stream}}.',

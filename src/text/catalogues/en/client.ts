@@ -44,6 +44,8 @@ export default {
     coversInboxes:
       'This subject covers clients’ inboxes, where a watch can take a consumer’s messages. Watch a narrower one, such as orders.>',
     foreignSubject: 'This subject matches none of the stream’s subjects. Use one that does.',
+    mirror: 'Nothing was sent: this bucket is a mirror. Make the change in its origin.',
+    objectChanged: 'Nothing was sent: another client has changed this object meanwhile. Look at it, and start again.',
     replacementUnconfirmed: 'Nothing was sent: an object with this name exists, and replacing it was not confirmed.',
     rollupUnconfirmed:
       'Nothing was sent: this message would purge others, which was not confirmed for the stream as it is now. Publish it again.',

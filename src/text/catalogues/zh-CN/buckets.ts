@@ -1,6 +1,7 @@
 export default {
   close: '关闭',
   cancel: '取消',
+  mirror: '此存储桶是 {{origin}} 的镜像。请在那里进行更改。',
   keys: {
     title: '{{bucket}} 中的键',
     lead: '键值存储桶，数据存储在流 {{stream}} 中。',
