@@ -7,6 +7,7 @@ import { err, ok } from '../../lib/result';
 import { replyOf } from '../../testing/command-session';
 import type { Reply } from '../../transport/transport';
 import type { PipelineDeps } from '../deps';
+import { messageLines } from './message-lines';
 import { messagePage } from './message-page';
 
 interface Held {
@@ -23,6 +24,8 @@ interface World {
    * all.
    */
   readonly direct: 'batch' | 'single' | 'nobody';
+  /** Makes it a replicated stream, and names the sequences that the replica which responds has lost. */
+  readonly lost?: readonly number[];
 }
 
 interface Query {
@@ -33,9 +36,10 @@ interface Query {
 }
 
 /** Simulates a stream's API and counts the requests. */
-function serve({ held, last, direct }: World) {
+function serve({ held, last, direct, lost }: World) {
   const asked = { info: 0, get: 0, batch: 0 };
   const first = held[0]?.seq ?? 1;
+  const deleted = last - first + 1 - held.length;
   const from = ({ seq, next_by_subj: filter = '>' }: Query) =>
     held.filter((one) => one.seq >= seq && isSubset(one.subject, filter));
   const time = (seq: number) => new Date(1_700_000_000_000 + seq * 1000).toISOString();
@@ -44,8 +48,9 @@ function serve({ held, last, direct }: World) {
   const ask = (_account: unknown, { subject, body }: { subject: readonly string[]; body: string }) => {
     if (subject.includes('INFO')) {
       asked.info += 1;
-      const state = { messages: held.length, bytes, first_seq: first, last_seq: last };
-      return Promise.resolve(replyOf({ config: { name: 'S', allow_direct: direct !== 'nobody' }, state }));
+      const state = { messages: held.length, bytes, first_seq: first, last_seq: last, num_deleted: deleted };
+      const config = { name: 'S', allow_direct: direct !== 'nobody', num_replicas: lost === undefined ? 1 : 3 };
+      return Promise.resolve(replyOf({ config, state }));
     }
     asked.get += 1;
     const query = JSON.parse(body) as Query;
@@ -65,7 +70,7 @@ function serve({ held, last, direct }: World) {
   const gather = (_account: unknown, { body }: { body: string }, options: { expect: (reply: Reply) => boolean }) => {
     asked.batch += 1;
     const query = JSON.parse(body) as Required<Query>;
-    const all = from(query);
+    const all = from(query).filter(({ seq }) => lost?.includes(seq) !== true);
     const replies: Reply[] = [];
     let sent = 0;
     for (const [index, one] of all.slice(0, query.batch).entries()) {
@@ -173,4 +178,34 @@ describe('a page of messages', () => {
     expect(page).toEqual({ ok: false, error: { kind: 'aborted' } });
     expect(asked.get).toBe(0);
   });
+});
+
+describe.each([
+  ['in the middle', [100, 101, 102, 103, 104, 105, 106]],
+  ['at the start', [1, 2, 3]],
+  ['at the end', [297, 298, 299, 300]],
+])('a replica that has lost messages %s', (_, lost) => {
+  const held = dense(300).filter(({ seq }) => seq !== 50);
+  const { deps } = serve({ held, last: 300, direct: 'batch', lost });
+  const matching = (filter: string) =>
+    held.filter(({ subject }) => filter === '' || subject === filter).map(({ seq }) => seq);
+
+  it.each(['', 'a.2'])('hides none from a saved range with the filter "%s"', async (filter) => {
+    const range = { stream, from: 1, to: 300, filter, maxMessages: 1000, only: null };
+    const step = await messageLines(deps, range, never, { service: null });
+    expect(step).toMatchObject({ value: { next: 301, messages: matching(filter).length } });
+  });
+
+  it.each(['', 'a.2'])('hides none from a page with the filter "%s"', async (filter) => {
+    const page = await pageOf(deps, { ...newest, order: 'oldest', filter, limit: 500 });
+    expect(sequences(page)).toEqual(matching(filter));
+  });
+});
+
+it('asks the leader once for each gap of an intact replica', async () => {
+  const held = dense(300).filter(({ seq }) => seq !== 50 && seq !== 51 && seq !== 200);
+  const { deps, asked } = serve({ held, last: 300, direct: 'batch', lost: [] });
+  const range = { stream, from: 1, to: 300, filter: '', maxMessages: 1000, only: null };
+  expect(await messageLines(deps, range, never, { service: null })).toMatchObject({ value: { messages: 297 } });
+  expect(asked).toMatchObject({ batch: 1, get: 2 });
 });

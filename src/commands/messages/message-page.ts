@@ -8,12 +8,13 @@ import {
   fieldsOf,
 } from '../../domain/messages/reading/messages';
 import { add, approximate, compare, max, subtract } from '../../domain/base/count';
-import { streamPlace } from '../../domain/base/ids';
+import { streamPlace, type StreamAddress } from '../../domain/base/ids';
 import { isSubject } from '../../domain/base/subjects';
 import { err, ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { PipelineDeps } from '../deps';
 import type { Queried } from '../account/api-request';
+import { confirmGaps } from './confirm-gaps';
 import { batchBytes, scanLeader, scanReplicas, type ScanRequest, type ScanResult } from './scan-forward';
 import { streamFacts } from './stream-facts';
 
@@ -39,7 +40,13 @@ export async function messagePage(deps: PipelineDeps, request: PageRequest, sign
     const batch = from === 'copies' ? await scanReplicas(deps, place, scan) : null;
     // "No messages" does not name its sender, which may be a mirror that holds only some. The leader must confirm it.
     if (batch === null) from = 'leader';
-    else if (!batch.ok || batch.value.messages.length > 0) return batch;
+    else if (!batch.ok) return batch;
+    else if (batch.value.messages.length > 0) {
+      const isWhole = state.replicas === 1 ? ok(true) : await hasAll(deps, place, scan, batch.value);
+      if (!isWhole.ok) return isWhole;
+      if (isWhole.value) return batch;
+      from = 'leader';
+    }
     return scanLeader(deps, place, scan, signal);
   };
   const asked = { ...request, limit: Math.min(request.limit, maxPageMessages) };
@@ -47,6 +54,19 @@ export async function messagePage(deps: PipelineDeps, request: PageRequest, sign
   if (!read.ok) return read;
   const { found, next, ended } = read.value;
   return ok({ messages: found.map(listItemOf), next, ended, from, state });
+}
+
+/** Whether the leader has no message that a replica's batch skips, also after its end if the batch says that none follow. */
+async function hasAll(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  scan: ScanRequest,
+  batch: ScanResult,
+): Queried<boolean> {
+  const sequences = batch.messages.map(({ seq }) => seq);
+  if (!batch.more) sequences.push(add(scan.upTo, 1));
+  const confirmed = await confirmGaps(deps, place, { from: scan.from, filter: scan.filter, sequences });
+  return confirmed.ok ? ok(confirmed.value === sequences.length) : confirmed;
 }
 
 export function listItemOf({ seq, subject, time, body, headers }: StoredMessage): MessageListItem {

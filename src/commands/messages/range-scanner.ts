@@ -1,4 +1,4 @@
-import { add, compare, type Count } from '../../domain/base/count';
+import { add, approximate, compare, type Count } from '../../domain/base/count';
 import { streamPlace } from '../../domain/base/ids';
 import { sequencesBefore, type RangeArgs } from '../../domain/messages/reading/message-search';
 import type { StreamFacts } from '../../domain/messages/reading/messages';
@@ -6,6 +6,7 @@ import { err, ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { Queried } from '../account/api-request';
 import type { PipelineDeps } from '../deps';
+import { confirmGaps, gapsAtOnce } from './confirm-gaps';
 import { batchBytes, leaderReadMessages, scanLeader, scanReplicas, type ScanResult } from './scan-forward';
 
 /** A replica stores no message while it collects a batch, so this is what a publisher may have to wait for. */
@@ -33,23 +34,36 @@ export function rangeScanner(deps: PipelineDeps, { stream, to, filter }: RangeAr
   return async (from, maxMessages, state, offer) => {
     if (signal.aborted) return err({ kind: 'aborted' });
     const left = Math.min(maxMessages, sequencesBefore(add(to, 1), from));
-    const scan = { from, upTo: to, filter, maxMessages: Math.min(left, batchMessages), maxBytes: batchBytes };
-    const mayHaveGaps = filter !== '' || state.deleted > 0;
-    const batch = { next: from, messages: new Array<StoredMessage>(), isOver: false };
+    const scan = { from, upTo: to, filter, maxMessages: Math.min(left, batchFor(state, filter)), maxBytes: batchBytes };
+    const batch = { next: from, held: new Array<StoredMessage>() };
     const take = (message: StoredMessage) => {
-      // A replica is believed up to its first gap where the leader has none. The oldest messages may expire at any time.
-      const isNext = mayHaveGaps || message.seq === batch.next || compare(batch.next, state.firstSeq) <= 0;
-      batch.isOver ||= !isNext || compare(message.seq, to) > 0;
-      if (batch.isOver) return true;
-      batch.next = add(message.seq, 1);
-      if (batch.messages.length > 0 || !offer(message)) batch.messages.push(message);
+      if (compare(message.seq, to) > 0) return true;
+      // What follows a gap is held until the leader has confirmed the gap. A single replica is the leader.
+      const isNext = batch.held.length === 0 && (message.seq === batch.next || state.replicas === 1);
+      if (isNext && offer(message)) batch.next = add(message.seq, 1);
+      else batch.held.push(message);
       return true;
     };
     const read = state.allowDirect && asksReplicas ? await scanReplicas(deps, place, scan, take) : null;
     if (read?.ok === false) return read;
+    const sequences = batch.held.map(({ seq }) => seq);
+    const confirmed =
+      state.replicas === 1
+        ? ok(sequences.length)
+        : await confirmGaps(deps, place, { from: batch.next, filter, sequences });
+    if (!confirmed.ok) return confirmed;
+    const messages = batch.held.slice(0, confirmed.value);
     // A replica may lag, so only the leader can say that there are no more messages.
-    if (batch.next !== from) return ok({ messages: batch.messages, more: true, isFromReplica: true });
+    if (batch.next !== from || messages.length > 0) return ok({ messages, more: true, isFromReplica: true });
     asksReplicas = false;
     return scanLeader(deps, place, { ...scan, maxMessages: Math.min(left, leaderReadMessages) }, signal);
   };
+}
+
+/** Few enough that the gaps in a batch are likely to be confirmed in one round trip. With a filter, each message may follow one. */
+function batchFor({ replicas, messages, deleted }: StreamFacts, filter: string): number {
+  if (replicas === 1) return batchMessages;
+  if (filter !== '') return gapsAtOnce;
+  const perGap = Math.max(1, approximate(messages) / Math.max(deleted, 1));
+  return Math.min(batchMessages, Math.floor(gapsAtOnce * perGap));
 }

@@ -24,6 +24,7 @@ export const streamFactsReply = apiFamily<Omit<StreamFacts, 'asOf'>>('STREAM.INF
   return {
     ...field(reply, 'state', streamState),
     allowDirect: optional(config, 'allow_direct', flag, false),
+    replicas: optional(config, 'num_replicas', size, 1),
     sealed: optional(config, 'sealed', flag, false),
     denyDelete: optional(config, 'deny_delete', flag, false),
     denyPurge: optional(config, 'deny_purge', flag, false),

@@ -88,6 +88,7 @@ export type DecompressedBody =
 /** A stream's current state, as reported by its leader. */
 export interface StreamFacts extends StreamState {
   readonly allowDirect: boolean;
+  readonly replicas: number;
   readonly sealed: boolean;
   readonly denyDelete: boolean;
   readonly denyPurge: boolean;
