@@ -25,11 +25,12 @@ import { compareStreamConfig, type StreamEnvironment } from '../domain/config/st
 import { serverLimits } from '../domain/config/stream/context';
 import { existingStreams } from '../domain/config/stream/existing';
 import { readStreamConfig } from '../domain/config/stream/wire';
-import { messageHeadReply, type SequencedMessageHead } from '../wire/ops/message-head';
+import { headOf, messageHeadReply, type SequencedMessageHead } from '../wire/ops/message-head';
 import { matchingReply, streamInfoReply } from '../wire/ops/stream-info';
-import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request';
+import { isRefusal, requestStreamInfo, type Queried } from './account/api-request';
 import { requestConsumerInfo } from './account/consumer';
 import type { PipelineDeps } from './deps';
+import { requestMessage } from './messages/request-message';
 
 /** Reads a stream, consumer or message and compares the requested change with it. No response yields `nothing`. */
 export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetPreflight): Promise<PreflightResult> {
@@ -149,7 +150,7 @@ export function requestMessageHead(
   place: StreamAddress,
   body: string,
 ): Queried<SequencedMessageHead> {
-  return requestApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, messageHeadReply);
+  return requestMessage(deps, place, { body, family: messageHeadReply, fromReplica: headOf });
 }
 
 function goneOrNothing(failure: AccountQueryFailure): PreflightResult {

@@ -11,6 +11,7 @@ import { jsonText } from '../domain/config/schema/json-text';
 import type { Json } from '../domain/config/schema/write';
 import { clientPage, ended, follow, type ClientPage } from '../testing/engine/client-page';
 import { operate } from '../testing/engine/operate';
+import { ask as askPage } from '../testing/engine/reading';
 import type { TestPage } from '../testing/engine/test-page';
 import { createCommands } from './create-commands';
 
@@ -146,6 +147,22 @@ describeLines('2.12')('%s servers without a meta group', (line) => {
       const wide = text({ name: 'WIDE', subjects: ['WIDE.>'], num_replicas: 3 });
       expect(await refusalOf(page, { kind: 'streamCreate', account, domain, config: wide })).toBe('configInvalid');
     });
+  });
+
+  it('reads a large message of a leaf node by direct get, which leaves the link up', async () => {
+    const stream = streamKey(domainName('edge1'), account, streamName('LARGE'));
+    await ask('$JS.edge1.API.STREAM.CREATE.LARGE', { name: 'LARGE', subjects: ['LARGE.>'], allow_direct: true });
+    const body = { text: 'x'.repeat(850_000) };
+    await ask('LARGE.x', body);
+    await page.watch('streams').until((rows) => rows.some(({ key }) => key === stream), 'LARGE');
+    const links = async () => ((await cluster.monitor('hub', '/leafz')) as { leafs: { port: number }[] }).leafs;
+    const ports = async () => new Set((await links()).map(({ port }) => port));
+    const before = await ports();
+
+    const read = await askPage(page, 'message', { stream, at: { kind: 'sequence', seq: 1 } });
+    expect(read?.body.length).toBe(JSON.stringify(body).length);
+    await permitted(page, { kind: 'messageDelete', stream, sequence: 1, erase: false });
+    expect(await ports()).toEqual(before);
   });
 
   it('refuses writes to an object store if another domain has one with the same name, unless that one is a mirror', async () => {

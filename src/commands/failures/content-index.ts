@@ -82,7 +82,11 @@ export class ContentIndex {
     for (const stream of new Set(unread.map((message) => message.stream))) {
       if (isOver()) break;
       const read = await readBatch(deps, asker, stream, (apart) =>
-        readEach(ofStream(unread, stream), { read: (message) => readTracked(apart, ledger, message), take, isOver }),
+        readEach(apart, stream, ofStream(unread, stream), {
+          read: (message) => readTracked(apart, ledger, message),
+          take,
+          isOver,
+        }),
       );
       if (!read.ok) problem ??= read.error;
     }

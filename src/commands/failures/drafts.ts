@@ -107,7 +107,12 @@ export function replayDraft(
   const readSome = async (apart: PipelineDeps): Queried<null> => {
     const until = deps.clock.now() + readingTime;
     const isOver = () => trouble !== null || deps.clock.now() > until;
-    if (only) return readEach(only.slice(items.length), { read: (seq) => readAt(apart, stream, seq), take, isOver });
+    if (only)
+      return readEach(apart, stream, only.slice(items.length), {
+        read: (seq) => readAt(apart, stream, seq),
+        take,
+        isOver,
+      });
     while (!isRead() && !isOver()) {
       const request = { from: next, upTo: to, filter, maxMessages: leaderReadMessages, maxBytes: batchBytes };
       const scan = await scanLeader(apart, streamPlace(stream), request, new AbortController().signal);

@@ -82,7 +82,7 @@ export class FailureDesk {
     for (const stream of new Set(messages.map((message) => message.stream))) {
       const own = messages.filter((message) => message.stream === stream);
       const read = await readBatch(this.parts.pipelineFor(page), page, stream, (apart) =>
-        readEach(own, { read: (message) => readTracked(apart, this.host.ledger, message), take }),
+        readEach(apart, stream, own, { read: (message) => readTracked(apart, this.host.ledger, message), take }),
       );
       if (!read.ok) problem ??= read.error;
     }

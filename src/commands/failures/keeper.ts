@@ -98,8 +98,11 @@ export class Keeper {
       waiting.delete(message);
       return ok(null);
     };
-    const read = await readEach(batch, {
-      read: (message) => readTracked(deps, ledger, message),
+    const read = await readEach(deps, stream, batch, {
+      read: async (message) => {
+        const found = await readTracked(deps, ledger, message);
+        return !found.ok && canNeverBeKept(found.error) ? ok(null) : found;
+      },
       take: (message, found) => {
         bytes += found === null ? 0 : sizeOf(found);
         copies.push(copy(message, found));
@@ -125,5 +128,5 @@ function copyOf(failure: FailedMessage, original: StoredMessage): Publication {
 
 function canNeverBeKept(failure: AccountQueryFailure): boolean {
   const isTooLarge = failure.kind === 'refused' && /exceeds maximum|too large|to large/.test(failure.description);
-  return isTooLarge || failure.kind === 'tooLarge' || failure.kind === 'unsendable';
+  return isTooLarge || ['tooLarge', 'tooLargeForLeaf', 'unsendable'].includes(failure.kind);
 }

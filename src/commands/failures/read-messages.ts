@@ -11,6 +11,7 @@ import type { StoredMessage } from '../../wire/ops/stored-message';
 import { isRefusal, type Queried } from '../account/api-request';
 import type { PipelineDeps } from '../deps';
 import { getMessage } from '../messages/message';
+import { mayCloseLink } from '../messages/request-message';
 import { batchBytes } from '../messages/scan-forward';
 
 /** Requests that are on their way at one time. Fewer, if the messages are large. */
@@ -49,9 +50,15 @@ export interface EachReading<Item> {
   readonly isOver?: () => boolean;
 }
 
-/** Reads many messages, several at a time, until one cannot be read. */
-export async function readEach<Item>(items: readonly Item[], { read, take, isOver }: EachReading<Item>): Queried<null> {
-  let [next, width, largest] = [0, 4, 1];
+/** Reads many messages of a stream, several at a time, until one cannot be read. */
+export async function readEach<Item>(
+  deps: PipelineDeps,
+  stream: StreamKey,
+  items: readonly Item[],
+  { read, take, isOver }: EachReading<Item>,
+): Queried<null> {
+  const maxWidth = (await mayCloseLink(deps, stream)) ? 1 : maxParallel;
+  let [next, width, largest] = [0, Math.min(4, maxWidth), 1];
   while (next < items.length && isOver?.() !== true) {
     const reads = items.slice(next, next + width).map(async (item) => ({ item, found: await read(item) }));
     for (const { item, found } of await Promise.all(reads)) {
@@ -60,7 +67,7 @@ export async function readEach<Item>(items: readonly Item[], { read, take, isOve
       await take(item, found.value);
     }
     next += width;
-    width = Math.max(1, Math.min(4 * width, maxParallel, Math.floor(batchBytes / largest)));
+    width = Math.max(1, Math.min(4 * width, maxWidth, Math.floor(batchBytes / largest)));
   }
   return ok(null);
 }

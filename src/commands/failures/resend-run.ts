@@ -113,9 +113,10 @@ export class ResendRun implements RunDriver {
     while (this.#state === 'running' && !signal.aborted) {
       const startedAt = clock.now();
       const batch = this.#nextBatch(rate);
-      if (batch[0] === undefined) return null;
-      const sent = await readBatch(deps, asker, batch[0].stream, async (apart) =>
-        ok(await sendBatch({ ...context, deps: apart }, batch)),
+      const stream = batch[0]?.stream;
+      if (stream === undefined) return null;
+      const sent = await readBatch(deps, asker, stream, async (apart) =>
+        ok(await sendBatch({ ...context, deps: apart }, stream, batch)),
       );
       const trouble = sent.ok ? sent.value : sent.error;
       const before = this.#next;
@@ -162,5 +163,7 @@ export class ResendRun implements RunDriver {
 /** Whether trying again at once is of no use. */
 function isLasting(trouble: ResendTrouble): boolean {
   if (trouble.kind === 'refused') return isFull(trouble) || isRefusal(trouble, 'streamNotFound');
-  return ['planChanged', 'notSaved', 'denied', 'needsConnection', 'unsendable'].includes(trouble.kind);
+  return ['planChanged', 'notSaved', 'denied', 'needsConnection', 'unsendable', 'tooLargeForLeaf'].includes(
+    trouble.kind,
+  );
 }

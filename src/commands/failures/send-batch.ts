@@ -1,3 +1,4 @@
+import type { StreamKey } from '../../domain/base/ids';
 import { isAgreed, isOffered } from '../../domain/failures/agreement';
 import { chooseWay, waysOf } from '../../domain/failures/choose-way';
 import type { ResendPlan, ResendTask, ResendTrouble } from '../../domain/failures/resend';
@@ -28,6 +29,7 @@ export interface BatchContext extends RunContext, RunOrder {
 /** Does what is left to do for some messages of one stream. After a trouble, it can be called again for the same ones. */
 export async function sendBatch(
   context: BatchContext,
+  stream: StreamKey,
   batch: readonly TrackedMessage[],
 ): Promise<ResendTrouble | null> {
   const { deps, ledger, run } = context;
@@ -37,6 +39,8 @@ export async function sendBatch(
 
   const contents = new Map<TrackedMessage, StoredMessage | null>();
   const read = await readEach(
+    deps,
+    stream,
     batch.filter((message) => message.attempt?.run === run && isUnsent(message)),
     { read: (message) => readTracked(deps, ledger, message), take: (message, one) => void contents.set(message, one) },
   );

@@ -5,11 +5,9 @@ import { isSubject } from '../../domain/base/subjects';
 import { err, ok } from '../../lib/result';
 import { storedMessageReply, type StoredMessage } from '../../wire/ops/stored-message';
 import type { PipelineDeps } from '../deps';
-import { isRefusal, requestApi, type Queried } from '../account/api-request';
+import { isRefusal, type Queried } from '../account/api-request';
 import { decompressBody } from './decompress-body';
-
-/** A body of many megabytes takes a while over a slow connection (ms). */
-const messageDeadline = 15_000;
+import { requestMessage } from './request-message';
 
 /** Fetches one full message from the leader, whose response contains the headers byte for byte. */
 export async function message(
@@ -19,8 +17,9 @@ export async function message(
   const found = await getMessage(deps, streamPlace(stream), queryOf(at));
   if (!found.ok) return found;
   if (found.value === null) return ok(null);
-  const { headers, body } = found.value;
-  return ok({ ...found.value, opened: await decompressBody(body, encodingOf(headers)) });
+  const { seq, subject, time, timeText, headers, headerBlock, body } = found.value;
+  const opened = await decompressBody(body, encodingOf(headers));
+  return ok({ seq, subject, time, timeText, headers, headerBlock, body, opened });
 }
 
 /** The request body of `STREAM.MSG.GET`. */
@@ -40,8 +39,10 @@ export async function getMessage(
 ): Queried<StoredMessage | null> {
   const subject = query.last_by_subj ?? query.next_by_subj;
   if (subject !== undefined && !isSubject(subject)) return err({ kind: 'unsendable' });
-  const tokens = ['STREAM', 'MSG', 'GET', place.name];
-  const answer = await requestApi(deps, place, tokens, bodyOf(query), storedMessageReply, messageDeadline);
+  // One of several replicas may have lost the messages that it skips.
+  const fromReplica = (found: StoredMessage, isOnlyReplica: boolean) =>
+    isOnlyReplica || found.seq === (query.seq ?? found.seq) ? found : null;
+  const answer = await requestMessage(deps, place, { body: bodyOf(query), family: storedMessageReply, fromReplica });
   if (answer.ok) return answer;
   return isRefusal(answer.error, 'messageNotFound') ? ok(null) : answer;
 }

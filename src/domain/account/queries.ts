@@ -52,6 +52,8 @@ export type AccountQueryFailure =
   | { readonly kind: 'sharedSubjects' }
   /** Exceeds the message size limit of the server or of Conclave. */
   | { readonly kind: 'tooLarge'; readonly limitBytes: number }
+  /** The reply with a message of another domain would close the leaf node connection, or has done so. */
+  | { readonly kind: 'tooLargeForLeaf' }
   | OverBudget
   /** The server's error, verbatim. */
   | { readonly kind: 'refused'; readonly code: number | null; readonly description: string }

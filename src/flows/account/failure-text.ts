@@ -56,6 +56,7 @@ export function describeQueryFailure(t: Translate, failure: AccountQueryFailure 
     case 'denied':
     case 'unsendable':
     case 'sharedSubjects':
+    case 'tooLargeForLeaf':
     case 'unreadable':
     case 'aborted':
       return t(`client:failure.${failure.kind}`);

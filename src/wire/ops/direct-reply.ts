@@ -31,15 +31,25 @@ const noHeaders = readHeaderBlock(noBytes);
 export function readDirectReply(block: Uint8Array = noBytes, payload: Uint8Array): DirectReply {
   const previous = lineBefore(block, block.length - 2, 'Nats-Last-Sequence:');
   const pending = lineBefore(block, previous, 'Nats-Num-Pending:');
-  const time = lineBefore(block, pending, 'Nats-Time-Stamp:');
-  const sequence = lineBefore(block, time, 'Nats-Sequence:');
-  const subject = lineBefore(block, sequence, 'Nats-Subject:');
-  const stream = lineBefore(block, subject, 'Nats-Stream:');
-  if (stream > 0) return new DirectMessage(block, { stream, subject, sequence, time, pending }, payload);
+  const message = messageBefore(block, pending, payload);
+  if (message !== null) return message;
   const text = lenientText(block);
   if (/\nNats-Time-Stamp: \S+\r\n\r\n$/.test(text)) return { kind: 'unbatched' };
   if (text.startsWith('NATS/1.0 204')) return { kind: 'end', hasMore: /\nNats-Num-Pending: [1-9]/.test(text) };
   return { kind: text.startsWith('NATS/1.0 404') ? 'none' : 'unreadable' };
+}
+
+/** The reply to a `DIRECT.GET` without a batch, which lacks the last two of those lines. `null`: it is no message. */
+export function readSingleDirectReply(block: Uint8Array = noBytes, payload: Uint8Array): DirectMessage | null {
+  return messageBefore(block, block.length - 2, payload);
+}
+
+function messageBefore(block: Uint8Array, pending: number, payload: Uint8Array): DirectMessage | null {
+  const time = lineBefore(block, pending, 'Nats-Time-Stamp:');
+  const sequence = lineBefore(block, time, 'Nats-Sequence:');
+  const subject = lineBefore(block, sequence, 'Nats-Subject:');
+  const stream = lineBefore(block, subject, 'Nats-Stream:');
+  return stream > 0 ? new DirectMessage(block, { stream, subject, sequence, time, pending }, payload) : null;
 }
 
 /** Where the line before `end` starts, or 0 if its name has another length. The server's values have no spaces. */

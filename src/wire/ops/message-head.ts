@@ -2,6 +2,7 @@ import type { MessageSummary } from '../../domain/actions/commands/asset-command
 import type { Count } from '../../domain/base/count';
 import { counter, field, fields, Mismatch, name, optional, text, type Decoder } from '../decode';
 import { apiFamily } from '../family';
+import type { StoredMessage } from './stored-message';
 
 /** A message from `STREAM.MSG.GET`, with its sequence but without its body. */
 export interface SequencedMessageHead extends MessageSummary {
@@ -18,6 +19,10 @@ export const messageHeadReply = apiFamily<SequencedMessageHead>('STREAM.MSG.GET'
     bytes: optional(message, 'data', base64Bytes, 0),
   };
 });
+
+export function headOf({ seq, subject, timeText, body }: StoredMessage): SequencedMessageHead {
+  return { sequence: seq, subject, time: timeText, bytes: body.length };
+}
 
 const base64Bytes: Decoder<number> = (value) => {
   if (typeof value !== 'string') throw new Mismatch('not a text');

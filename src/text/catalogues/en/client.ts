@@ -19,6 +19,8 @@ export default {
     outcomeUnknown: 'The request was sent, but there was no response, so the outcome is unknown. It was not retried.',
     nobodyListens: 'No responders: the stream or consumer no longer exists or has no leader. Nothing was changed.',
     denied: 'This connection’s user does not have permission to do this.',
+    tooLargeForLeaf:
+      'A message is too large to read through the leaf node connection, which closes at such a reply. Connect to a server of the stream’s own domain.',
     sharedSubjects:
       'Another JetStream domain has an object store with the same name, and this would change both. Nothing was sent. Use a different bucket name in each domain.',
     unsendable: 'The request contains a name or subject that cannot be sent.',

@@ -280,6 +280,8 @@ export default {
     outcomeUnknown: 'The request was sent, but there was no response.',
     denied: 'This user does not have permission for this request.',
     notSent: 'The request was not sent.',
+    tooLargeForLeaf:
+      'A message is too large to read through the leaf node connection, which closes at such a reply. Connect to a server of the stream’s own domain.',
     sharedSubjects: 'Another JetStream domain has an object store with the same name.',
     unsendable: 'The name, subject or time cannot be used in a request.',
     tooLarge: 'The message exceeds the size limit of {{limit}}.',

@@ -41,6 +41,8 @@ export default {
     outcomeUnknown: 'The outcome of the request is unknown.',
     denied: 'This user lacks permission for the request.',
     notSent: 'The request was not sent.',
+    tooLargeForLeaf:
+      'A message is too large to read through the leaf node connection, which closes at such a reply. Connect to a server of the stream’s own domain.',
     sharedSubjects: 'Another JetStream domain has an object store with the same name.',
     unsendable: 'The name cannot be used in a subject.',
     tooLarge: 'The response is too large.',

@@ -252,6 +252,7 @@ export default {
     outcomeUnknown: '请求已发送，但未收到响应。',
     denied: '当前用户无权发送该请求。',
     notSent: '请求未发送。',
+    tooLargeForLeaf: '某条消息过大，无法通过叶子节点连接读取，这样的响应会使该连接关闭。请连接到该流所在域的服务器。',
     sharedSubjects: '另一个 JetStream 域中存在同名的对象存储。',
     unsendable: '该名称、主题或时间无法用于请求。',
     tooLarge: '消息超过了 {{limit}} 的大小上限。',

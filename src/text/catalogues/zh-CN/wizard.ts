@@ -40,6 +40,7 @@ export default {
     outcomeUnknown: '请求结果未知。',
     denied: '当前用户无权发送该请求。',
     notSent: '请求未发送。',
+    tooLargeForLeaf: '某条消息过大，无法通过叶子节点连接读取，这样的响应会使该连接关闭。请连接到该流所在域的服务器。',
     sharedSubjects: '另一个 JetStream 域中存在同名的对象存储。',
     unsendable: '该名称不能用于主题。',
     tooLarge: '响应过大。',
