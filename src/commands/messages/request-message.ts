@@ -109,13 +109,15 @@ function largestSafe(deps: PipelineDeps, { account }: StreamAddress): number {
 }
 
 /** The model may not have the stream's settings yet, so its leader is asked. */
-function recentFacts(deps: PipelineDeps, place: StreamAddress): Queried<StreamFacts> {
+async function recentFacts(deps: PipelineDeps, place: StreamAddress): Queried<StreamFacts> {
   const { facts } = knownTo(deps);
   const now = deps.clock.now();
   for (const [stream, { at }] of facts) if (Math.abs(now - at) > maxAge) facts.delete(stream);
   const recent = facts.get(keyOf(place)) ?? { at: now, answer: streamFacts(deps, place) };
   facts.set(keyOf(place), recent);
-  return recent.answer;
+  const answer = await recent.answer;
+  if (!answer.ok) facts.delete(keyOf(place));
+  return answer;
 }
 
 function knownTo({ transport }: PipelineDeps): OtherDomains {
