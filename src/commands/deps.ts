@@ -48,6 +48,8 @@ export interface CommandDeps {
     /** Whether anybody has asked since then to remove the stream's messages or, if one is given, to reset or delete a consumer. */
     readonly isRequested: (consumer: ConsumerKey | null, stream: StreamKey, since: LocalMs) => boolean;
   };
+  /** A failed message that is published again by hand is noted here. */
+  readonly failures?: () => FailureLedger;
   /** What verifying replicas has found. */
   readonly comparisons?: () => Comparisons;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */

@@ -2,10 +2,17 @@ import { add, compare, type Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { isOpen } from '../../domain/cluster/model/failure-state';
 import type { RoutedMessage } from '../../domain/failures/choose-way';
+import { isKeptMessage } from '../../domain/failures/copy-headers';
 import type { FailureLedger } from '../../domain/failures/ledger';
 import { hasContents, selectedOf, type FailureSelection } from '../../domain/failures/listing';
 import type { ReplayTarget, ResendPlanning, ResendSource, ResendTrouble } from '../../domain/failures/resend';
-import { isDueForRemoval, isFailure, isUnsent, type TrackedMessage } from '../../domain/failures/tracked-message';
+import {
+  awaitsCopy,
+  isDueForRemoval,
+  isFailure,
+  isUnsent,
+  type TrackedMessage,
+} from '../../domain/failures/tracked-message';
 import { sequencesBefore } from '../../domain/messages/reading/message-search';
 import { ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
@@ -14,6 +21,7 @@ import { readBatch, type ContentAsker } from '../account/content-access';
 import type { PipelineDeps } from '../deps';
 import { batchBytes, leaderReadMessages, scanLeader } from '../messages/scan-forward';
 import { readingTime, type ContentIndex, type Probe } from './content-index';
+import { CopySearch } from './copy-search';
 import { readAt, readEach, sizeOf, targetSubject } from './read-messages';
 
 /** A message that a plan is about. One of a replay is not tracked before its run starts. */
@@ -28,7 +36,8 @@ export type ReplayedMessage = RoutedMessage & { readonly stream: StreamKey; read
 
 export type DraftState =
   | Exclude<ResendPlanning, { readonly kind: 'ready' }>
-  | { readonly kind: 'read'; readonly items: readonly DraftItem[] };
+  /** `sentAlready`: so many are left out, because their stream holds a copy. */
+  | { readonly kind: 'read'; readonly items: readonly DraftItem[]; readonly sentAlready: number };
 
 /** The messages that one dialog is about. They are chosen once, so a failure that comes later is not sent unseen. */
 export interface ResendDraft {
@@ -38,7 +47,16 @@ export interface ResendDraft {
   readonly advance: () => Promise<DraftState>;
 }
 
-export function failuresDraft(ledger: FailureLedger, index: ContentIndex, selection: FailureSelection): ResendDraft {
+/** What a draft reads with. */
+export interface DraftReading {
+  readonly deps: PipelineDeps;
+  readonly asker: ContentAsker;
+  readonly ledger: FailureLedger;
+  readonly index: ContentIndex;
+}
+
+export function failuresDraft(reading: DraftReading, selection: FailureSelection): ResendDraft {
+  const { ledger, index } = reading;
   const { filter, only } = selection;
   // What may have arrived, or was given up, is sent only if it is asked for by itself or by its state.
   const isNamed = only !== null || filter.state === 'unknown' || filter.state === 'dismissed';
@@ -48,35 +66,45 @@ export function failuresDraft(ledger: FailureLedger, index: ContentIndex, select
   const probe = { text: only === null ? filter.text : '', target: null };
   const matches = (message: TrackedMessage) =>
     only !== null || hasContents(message, filter, (one) => index.get(one, probe));
-  return trackedDraft(index, messages, probe, (one) => matches(one) && (isSendable(one) || one.state === 'gone'));
+  return trackedDraft(reading, messages, probe, (one) => matches(one) && (isSendable(one) || one.state === 'gone'));
 }
 
-export function restDraft(
-  ledger: FailureLedger,
-  index: ContentIndex,
-  run: string,
-  target: ReplayTarget | null,
-): ResendDraft {
+export function restDraft(reading: DraftReading, run: string, target: ReplayTarget | null): ResendDraft {
   const isLeft = (message: TrackedMessage) =>
     message.attempt?.run === run && (isUnsent(message) || isDueForRemoval(message));
-  return trackedDraft(index, ledger.all.filter(isLeft), { text: '', target }, isLeft);
+  return trackedDraft(reading, reading.ledger.all.filter(isLeft), { text: '', target }, isLeft);
 }
 
 function trackedDraft(
-  index: ContentIndex,
+  { deps, asker, ledger, index }: DraftReading,
   messages: readonly TrackedMessage[],
   probe: Probe,
   isWanted: (message: TrackedMessage) => boolean,
 ): ResendDraft {
+  const failures = messages.filter(awaitsCopy);
+  const searches = [...new Set(failures.map(({ stream }) => stream))].map((stream) => {
+    return new CopySearch(
+      ledger,
+      stream,
+      failures.filter((one) => one.stream === stream),
+    );
+  });
+  const hasCopy = (message: TrackedMessage) => !awaitsCopy(message) && searches.some(({ found }) => found.has(message));
   const advance = async (): Promise<DraftState> => {
     const { unread, problem } = await index.read(messages, probe);
     if (problem !== null) return { kind: 'failed', trouble: problem };
     if (unread > 0) return { kind: 'reading', done: messages.length - unread, of: messages.length };
-    const items = messages.filter(isWanted).map((message) => {
+    for (const search of searches) {
+      const searched = await readBatch(deps, asker, search.stream, (apart) => search.advance(apart));
+      if (!searched.ok) return { kind: 'failed', trouble: searched.error };
+      if (search.progress.done < search.progress.of) return { kind: 'reading', ...search.progress };
+    }
+    const unsent = messages.filter((message) => ledger.get(message) === message && !hasCopy(message));
+    const items = unsent.filter(isWanted).map((message) => {
       const entry = index.get(message, probe);
       return { message, subject: entry?.subject, size: entry?.size ?? 0 };
     });
-    return { kind: 'read', items };
+    return { kind: 'read', items, sentAlready: messages.filter(hasCopy).length };
   };
   return { target: probe.target, advance };
 }
@@ -84,13 +112,7 @@ function trackedDraft(
 type ReplaySource = Extract<ResendSource, { readonly kind: 'replay' }>;
 
 /** `limit`: the most messages that it may have. */
-export function replayDraft(
-  deps: PipelineDeps,
-  asker: ContentAsker,
-  index: ContentIndex,
-  source: ReplaySource,
-  limit: number,
-): ResendDraft {
+export function replayDraft({ deps, asker, index }: DraftReading, source: ReplaySource, limit: number): ResendDraft {
   const { stream, from, to, filter, target } = source;
   const only = source.only && [...new Set(source.only)];
   const items: DraftItem[] = [];
@@ -102,6 +124,8 @@ export function replayDraft(
     const subject = found === null ? undefined : targetSubject(found, target);
     const message = { stream, sequence, consumer: null, isRemoved: false, kept: null };
     items.push({ message, subject, size: found === null ? 0 : sizeOf(found) });
+    const isUnchosen = only === null && from !== to && target.kind === 'original';
+    if (isUnchosen && found !== null && isKeptMessage(found)) trouble ??= { kind: 'keptRange' };
     trouble ??= items.length > limit ? { kind: 'tooManyMessages', limit } : index.hold(stream, subject ?? null);
   };
   const readSome = async (apart: PipelineDeps): Queried<null> => {
@@ -128,7 +152,7 @@ export function replayDraft(
     const read = isRead() || trouble !== null ? null : await readBatch(deps, asker, stream, readSome);
     const problem = trouble ?? (read?.ok === false ? read.error : null);
     if (problem !== null) return { kind: 'failed', trouble: problem };
-    if (isRead()) return { kind: 'read', items };
+    if (isRead()) return { kind: 'read', items, sentAlready: 0 };
     if (only) return { kind: 'reading', done: items.length, of: only.length };
     return { kind: 'reading', done: sequencesBefore(next, from), of: sequencesBefore(add(to, 1), from) };
   };

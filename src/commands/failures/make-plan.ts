@@ -8,7 +8,7 @@ import { isDueForRemoval, isUnsent } from '../../domain/failures/tracked-message
 import { ok, type Result } from '../../lib/result';
 import type { FailureHost, PipelineDeps } from '../deps';
 import { Destinations } from './destinations';
-import type { DraftItem } from './drafts';
+import type { DraftState } from './drafts';
 import type { WorkerWatch } from './workers';
 
 export interface PlanContext {
@@ -20,18 +20,18 @@ export interface PlanContext {
 /** Works out who would get each message now, and by which way. It changes nothing. */
 export async function makePlan(
   { deps, host, workers }: PlanContext,
-  items: readonly DraftItem[],
+  { items, sentAlready }: Extract<DraftState, { readonly kind: 'read' }>,
   choices: ResendChoices,
 ): Promise<Result<ResendPlan, ResendTrouble>> {
   const destinations = new Destinations(deps, host);
   const planned: PlannedMessage[] = [];
   const tracked = items.flatMap(({ message }) => ('id' in message ? [message] : []));
   const consumers = new Map<ConsumerKey, DestinationConsumer | undefined>();
-  for (const { message, subject, size } of items) {
+  for (const { message, subject } of items) {
     if ('id' in message && isDueForRemoval(message) && !isUnsent(message) && !isOpen(message.state)) continue;
     const route = subject === undefined ? ok('gone' as const) : await destinations.routeOf(message, subject);
     if (!route.ok) return route;
-    planned.push({ message, route: route.value, size });
+    planned.push({ message, route: route.value });
     if (message.consumer !== null && typeof route.value !== 'string' && !consumers.has(message.consumer))
       consumers.set(
         message.consumer,
@@ -51,8 +51,10 @@ export async function makePlan(
 
   const accounts = new Set([...new Set(items.map(({ message }) => message.stream))].map(accountInKey));
   const withOutcome = (outcome: string) => tracked.filter(({ attempt }) => attempt?.outcome === outcome).length;
+  const counts = offers.size === 0 ? first : count();
   const plan = {
-    ...(offers.size === 0 ? first : count()),
+    ...counts,
+    skipped: { ...counts.skipped, ...(sentAlready > 0 && { sentAlready }) },
     inDoubt: withOutcome('inDoubt'),
     mayRepeat: withOutcome('unknown'),
     dueRemovals: tracked.filter(isDueForRemoval).length,

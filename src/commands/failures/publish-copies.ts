@@ -1,10 +1,24 @@
+import { min, type Count } from '../../domain/base/count';
+import type { LocalMs } from '../../domain/base/time';
+import { isOpen } from '../../domain/cluster/model/failure-state';
 import { copyIdOf, resentHeaders } from '../../domain/failures/copy-headers';
+import type { FailureLedger } from '../../domain/failures/ledger';
 import type { ResendTrouble } from '../../domain/failures/resend';
 import type { PublishDestination } from '../../domain/failures/routing';
-import { isSent, type SentAttempt, type SkipReason, type TrackedMessage } from '../../domain/failures/tracked-message';
-import { err } from '../../lib/result';
+import {
+  isFailure,
+  isSent,
+  isUnsent,
+  type SentAttempt,
+  type SkipReason,
+  type TrackedMessage,
+} from '../../domain/failures/tracked-message';
+import { publicationHeaders, type Publication } from '../../domain/publishing/publish';
+import { err, ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
+import type { Queried } from '../account/api-request';
 import { ownConnection } from '../account/own-connection';
+import { canHarm, countHarmless } from '../publishing/harmless';
 import { send } from '../publishing/publish';
 import { note, noteUnsent, type RunContext } from './run-context';
 
@@ -23,6 +37,50 @@ export interface Copy {
 const tooLargeCodes: readonly (number | null)[] = [10054, 10097];
 /** "Stream store failed", which is also what a full stream that discards new messages says. */
 const storeFailed = 10077;
+
+/** Those of the copies that can be published now without costing a stream a message. The others stay queued. */
+export async function harmlessCopies({ deps, ledger }: RunContext, copies: readonly Copy[]): Queried<readonly Copy[]> {
+  const harmless: Copy[] = [];
+  for (const destination of new Set(copies.map((copy) => copy.destination))) {
+    const own = copies.filter((copy) => copy.destination === destination);
+    const outgoing = (copy: Copy) => {
+      const publication = publicationOf(copy, deps.clock.now());
+      return { ...publication, headers: publicationHeaders(destination.config, publication) };
+    };
+    const count = canHarm(destination)
+      ? await countHarmless(deps, destination, own.map(outgoing), firstAwaited(ledger, destination, own[0]))
+      : ok(own.length);
+    if (!count.ok) return count;
+    harmless.push(...own.slice(0, count.value));
+  }
+  return ok(harmless);
+}
+
+/** The consumers are past a failed message, but it is needed until it is sent again. Only the next copy is sure to be. */
+function firstAwaited(
+  ledger: FailureLedger,
+  { stream }: PublishDestination,
+  next: Copy | undefined,
+): Count | undefined {
+  const isNext = (one: TrackedMessage) => one === next?.message || next?.twins.includes(one) === true;
+  const isAwaited = (one: TrackedMessage) => isUnsent(one) || (isFailure(one) && isOpen(one.state));
+  const awaited = ledger.all.filter(
+    (one) => one.stream === stream && !one.isRemoved && one.kept === null && isAwaited(one) && !isNext(one),
+  );
+  return awaited.length === 0 ? undefined : awaited.map(({ sequence }) => sequence).reduce(min);
+}
+
+function publicationOf({ message, contents, subject }: Copy, firstSentAt: LocalMs): Publication {
+  return {
+    subject,
+    body: contents.body,
+    headers: resentHeaders(message, contents),
+    id: copyIdOf(message, firstSentAt),
+    lastSequence: null,
+    lastSubjectSequence: null,
+    ttl: null,
+  };
+}
 
 /** Publishes copies, in order. What may leave is saved first, so that no restart can send it a second time. */
 export async function publishCopies(context: RunContext, copies: readonly Copy[]): Promise<ResendTrouble | null> {
@@ -53,16 +111,8 @@ export async function publishCopies(context: RunContext, copies: readonly Copy[]
 
   const unsaved = await context.save();
   const troubles = sendings.map(async ({ copy, attempt, isRepeat }): Promise<ResendTrouble | null> => {
-    const { message, twins, contents, subject } = copy;
-    const publication = {
-      subject,
-      body: contents.body,
-      headers: resentHeaders(message, contents),
-      id: copyIdOf(message, attempt.at),
-      lastSequence: null,
-      lastSubjectSequence: null,
-      ttl: null,
-    };
+    const { message, twins } = copy;
+    const publication = publicationOf(copy, attempt.at);
     const sent = unsaved ? err(unsaved) : await send(deps, transport.value, copy.destination.config, publication);
     const all = [message, ...twins];
     // Older servers call a message a duplicate, without a sequence, while its first try may still fail.

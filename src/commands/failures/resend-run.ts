@@ -163,7 +163,7 @@ export class ResendRun implements RunDriver {
 /** Whether trying again at once is of no use. */
 function isLasting(trouble: ResendTrouble): boolean {
   if (trouble.kind === 'refused') return isFull(trouble) || isRefusal(trouble, 'streamNotFound');
-  return ['planChanged', 'notSaved', 'denied', 'needsConnection', 'unsendable', 'tooLargeForLeaf'].includes(
+  return ['planChanged', 'notSaved', 'denied', 'needsConnection', 'notSent', 'unsendable', 'tooLargeForLeaf'].includes(
     trouble.kind,
   );
 }

@@ -3,37 +3,59 @@ import { beforeAll, expect, it, onTestFinished } from 'vitest';
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
 import { consumerKey, consumerName } from '../../domain/base/ids';
+import { allFailures } from '../../domain/failures/listing';
 import type { ReplayTarget } from '../../domain/failures/resend';
+import { draftFrom, republicationOf } from '../../domain/publishing/republish';
 import type { RunState } from '../../domain/runs/run';
+import { ask } from '../../testing/engine/reading';
 import type { TestPage } from '../../testing/engine/test-page';
-import { appStream, writingWorld } from '../../testing/engine/writing-world';
+import { appStream, publicationTo, writingWorld } from '../../testing/engine/writing-world';
 import { retryingPublishOptions } from '../../testing/new-stream';
 import { failuresOf, isOfferKnown, resendSteps, type CallOperation } from '../../testing/resend/resend-steps';
 import { createCommands } from '../create-commands';
 
+const workerConfig = (name: string) => ({ durable_name: name, ack_policy: 'explicit', max_deliver: 1 });
+
 describeLines('2.11')('sending failed messages again on nats-server %s', (line) => {
   const world = writingWorld(line, createCommands);
   let page: TestPage;
-  const call: CallOperation = async (op, args) => {
-    const answer = await page.call(op, args);
-    if (!answer.ok) throw new Error(JSON.stringify(answer.error));
-    return answer.value;
-  };
+  const callOf =
+    (pageOf: () => TestPage): CallOperation =>
+    async (op, args) => {
+      const answer = await pageOf().call(op, args);
+      if (!answer.ok) throw new Error(JSON.stringify(answer.error));
+      return answer.value;
+    };
+  const call = callOf(() => page);
   const { list, listed, plan } = resendSteps(call);
-  const streams = ['ONE', 'QUEUE', 'TWO', 'DIRECT', 'AGAIN', 'PAUSE', 'DEAD', 'TARGET'];
+  const plain = ['ONE', 'TWO', 'DIRECT', 'AGAIN', 'PAUSE', 'DEAD', 'TARGET', 'BOTH', 'KEPT', 'FED'];
+  const streams: Readonly<Record<string, object>> = {
+    ...Object.fromEntries(plain.map((name) => [name, {}])),
+    QUEUE: { retention: 'workqueue' },
+    EDIT: { retention: 'workqueue' },
+    FULL: { max_msgs: 4 },
+    OLDEST: { max_msgs: 3 },
+    FEEDS: { republish: { src: 'FEEDS.>', dest: 'FED.>' } },
+  };
+
+  /** A page that knows all streams, and hears of their failures from now on. */
+  async function openPage(): Promise<TestPage> {
+    const { page: opened } = await world.open('TARGET');
+    const names = Object.keys(streams);
+    await opened.watch('streams').until((rows) => names.every((one) => rows.some(({ name }) => name === one)), 'all');
+    const isHeard = opened.watch('advisoryCoverage');
+    await isHeard.until((rows) => rows.some(({ account, state }) => account === 'APP' && state === 'received'), 'APP');
+    return opened;
+  }
 
   beforeAll(async () => {
-    for (const name of streams) await world.create(name, { retention: name === 'QUEUE' ? 'workqueue' : 'limits' });
-    ({ page } = await world.open('TARGET'));
-    await page.watch('streams').until((rows) => streams.every((one) => rows.some(({ name }) => name === one)), 'all');
-    const isHeard = page.watch('advisoryCoverage');
-    await isHeard.until((rows) => rows.some(({ account, state }) => account === 'APP' && state === 'received'), 'APP');
+    for (const [name, config] of Object.entries(streams)) await world.create(name, config);
+    page = await openPage();
   });
 
   /** A worker that rejects the bodies which begin with `bad`, until it is mended. */
   async function startWorker(stream: string, name: string, isMended = false) {
-    const config = { durable_name: name, ack_policy: 'explicit', max_deliver: 1 };
-    await world.api(`CONSUMER.DURABLE.CREATE.${stream}.${name}`, { stream_name: stream, config });
+    await world.api(`CONSUMER.DURABLE.CREATE.${stream}.${name}`, { stream_name: stream, config: workerConfig(name) });
     const consumer = await waitFor(() => world.outside().jetstream().consumers.get(stream, name), { what: name });
     const worker = { key: consumerKey(appStream(stream), consumerName(name)), isMended, done: [] as JsMsg[] };
     const callback = (message: JsMsg) => {
@@ -149,6 +171,95 @@ describeLines('2.11')('sending failed messages again on nats-server %s', (line) 
     expect((await reaches(id, 'done')).find((row) => row.id === id)?.progress).toEqual({ done: 30, of: 30 });
     await listed({ run: id }, { processed: 30 });
     expect(bodiesOf(worker)).toEqual(bodies);
+  });
+
+  const rangeOf = (name: string, to: number) =>
+    ({
+      kind: 'replay',
+      stream: appStream(name),
+      from: 1,
+      to,
+      filter: '',
+      only: null,
+      target: { kind: 'original' },
+    }) as const;
+
+  it('reaches a stream that is fed by republishing', async () => {
+    const worker = await fail('FEEDS', ['bad']);
+    await reaches(await (await plan(failuresOf({ consumer: worker.key }))).start(), 'done');
+    await reaches(await (await plan(rangeOf('FEEDS', 1))).start(), 'done');
+    await expect.poll(() => world.messagesIn('FED')).toBe(3);
+  });
+
+  it('stops before it displaces an unread message, and goes on once that is read', async () => {
+    await publish('FULL', ['one', 'two', 'three']);
+    await world.api('CONSUMER.DURABLE.CREATE.FULL.A', { stream_name: 'FULL', config: workerConfig('A') });
+    const run = await (await plan(rangeOf('FULL', 3))).start();
+    await expect.poll(async () => (await list({ run })).trouble).toEqual({ kind: 'notSent', reason: 'wouldDisplace' });
+
+    const worker = await startWorker('FULL', 'A');
+    await expect.poll(() => bodiesOf(worker)).toEqual(['one', 'one', 'three', 'two']);
+    await expect.poll(async () => (await world.manager().consumers.info('FULL', 'A')).num_ack_pending).toBe(0);
+    await reaches(await (await plan({ kind: 'rest', run })).start(), 'done');
+    await expect.poll(() => bodiesOf(worker)).toEqual(['one', 'one', 'three', 'three', 'two', 'two']);
+  });
+
+  it('does not displace a failed message that is still waiting', async () => {
+    const worker = await fail('OLDEST');
+    const only = (await list({ consumer: worker.key })).rows.filter(({ sequence }) => sequence === 3);
+    const run = await (await plan({ kind: 'failures', filter: allFailures, only })).start();
+    await expect.poll(async () => (await list({ run })).trouble).toEqual({ kind: 'notSent', reason: 'wouldDisplace' });
+    expect((await world.manager().streams.getMessage('OLDEST', { seq: 1 })).string()).toBe('bad 1');
+  });
+
+  it('does not send a message again that was corrected and published', async () => {
+    const worker = await fail('EDIT');
+    const publication = { ...publicationTo('EDIT.x'), body: new TextEncoder().encode('mended') };
+    await ask(page, 'publish', { stream: appStream('EDIT'), publication, again: 1 });
+    await listed({ consumer: worker.key }, { waiting: 1 });
+
+    await reaches(await (await plan(failuresOf({ consumer: worker.key }))).start(), 'done');
+    await listed({ consumer: worker.key }, { processed: 2 });
+    expect(bodiesOf(worker)).toEqual(['bad 2', 'good', 'mended']);
+  });
+
+  it('leaves out what another Conclave has sent or corrected, also after its own plan', async () => {
+    const otherPage = await openPage();
+    onTestFinished(() => otherPage.close());
+    const other = resendSteps(callOf(() => otherPage));
+    const worker = await fail('BOTH', ['bad 1', 'bad 2', 'bad 3']);
+    const all = failuresOf({ consumer: worker.key });
+    await other.listed({ consumer: worker.key }, { waiting: 3 });
+    const early = await other.plan(all);
+
+    const only = (await list({ consumer: worker.key })).rows.filter(({ sequence }) => sequence === 1);
+    await reaches(await (await plan({ kind: 'failures', filter: allFailures, only })).start(), 'done');
+    const original = await ask(page, 'message', { stream: appStream('BOTH'), at: { kind: 'sequence', seq: 2 } });
+    const publication = republicationOf(original!, { ...draftFrom(original!, ''), body: 'mended' });
+    await ask(page, 'publish', { stream: appStream('BOTH'), publication, again: 2 });
+    await expect.poll(early.tryStart).toEqual({ ok: false, error: { kind: 'planChanged' } });
+
+    await (await other.plan(all)).start();
+    await other.listed({ consumer: worker.key }, { processed: 3 });
+    expect(bodiesOf(worker)).toEqual(['bad 1', 'bad 3', 'mended']);
+  });
+
+  it('replays kept messages only if they are chosen, and then does not send them again', async () => {
+    const worker = await fail('KEPT');
+    const limits = { maxAge: 3600e9, maxBytes: 1024 * 1024 };
+    await expect.poll(() => call('keepFailures', { stream: appStream('KEPT'), limits })).toEqual({ kind: 'done' });
+    await expect.poll(() => world.messagesIn('FAILED_KEPT')).toBe(2);
+    const source = rangeOf('FAILED_KEPT', 2);
+    const choices = { isDirect: false, removesOriginals: false, rate: null };
+    await expect
+      .poll(() => call('planResend', { draft: 'kept', source, choices }))
+      .toEqual({ kind: 'failed', trouble: { kind: 'keptRange' } });
+
+    await reaches(await (await plan({ ...source, only: [1] })).start(), 'done');
+    expect(await plan(failuresOf({ consumer: worker.key }))).toMatchObject({
+      messages: 1,
+      skipped: { sentAlready: 1 },
+    });
   });
 
   it('replays a range to its own subjects, to another, or to the one in a header', async () => {

@@ -103,7 +103,7 @@ export class Resender {
     reading.draft = { key, value: draft };
     const state = await draft.advance();
     if (state.kind !== 'read') return state;
-    const plan = await makePlan({ deps, host: this.host, workers: this.workers }, state.items, request.choices);
+    const plan = await makePlan({ deps, host: this.host, workers: this.workers }, state, request.choices);
     return plan.ok
       ? { kind: 'ready', plan: plan.value, items: state.items, draft }
       : { kind: 'failed', trouble: plan.error };
@@ -112,16 +112,17 @@ export class Resender {
   /** `null`: there is no such run that this page could resume. */
   #draftOf(deps: PipelineDeps, source: ResendSource, page: QueryingPage, index: ContentIndex): ResendDraft | null {
     const { ledger } = this.host;
+    const reading = { deps, asker: page, ledger, index };
     const tenant = page.service?.tenant?.account;
-    if (source.kind === 'failures') return failuresDraft(ledger, index, source);
+    if (source.kind === 'failures') return failuresDraft(reading, source);
     if (source.kind === 'replay') {
       const listed = [...ledger.replayed].filter(({ account }) => (tenant ?? account) === account).length;
-      return replayDraft(deps, page, index, source, maxReplayedMessages[tenant ? 'tenant' : 'cluster'] - listed);
+      return replayDraft(reading, source, maxReplayedMessages[tenant ? 'tenant' : 'cluster'] - listed);
     }
     const run = this.host.runs().get(source.run);
     const isOwn = tenant === undefined || (run?.byTenant === true && run.account === tenant);
     return run?.task.kind === 'resend' && phaseOfRun(run) === 'idle' && isOwn
-      ? restDraft(ledger, index, run.id, run.task.target)
+      ? restDraft(reading, run.id, run.task.target)
       : null;
   }
 

@@ -9,7 +9,7 @@ import { deliverDirectly, findDeliveries } from './deliver-directly';
 import type { Destinations } from './destinations';
 import { findCopies } from './find-copies';
 import type { DirectDelivery } from './hire-couriers';
-import { publishCopies, type Copy } from './publish-copies';
+import { harmlessCopies, publishCopies, type Copy } from './publish-copies';
 import { readEach, readTracked, targetSubject } from './read-messages';
 import { removeOriginals } from './remove-originals';
 import { note, noteUnsent, type RunContext } from './run-context';
@@ -48,9 +48,12 @@ export async function sendBatch(
   const sorted = await sortByWay(context, contents);
   if (!sorted.ok) return sorted.error;
 
-  const { copies, deliveries } = sorted.value;
+  const harmless = await harmlessCopies(context, sorted.value.copies);
+  if (!harmless.ok) return harmless.error;
+  const copies = harmless.value;
   const trouble =
-    (await publishCopies(context, copies)) ?? (await deliverDirectly(context, context.workers, deliveries));
+    (await publishCopies(context, copies)) ??
+    (await deliverDirectly(context, context.workers, sorted.value.deliveries));
   return trouble ?? removeOriginals(context, batch, new Set(copies.filter(isOriginal).map(({ message }) => message)));
 }
 

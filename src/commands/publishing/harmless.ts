@@ -1,4 +1,5 @@
 import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamConfig } from '../../domain/config/stream/fields';
 import type { Publication } from '../../domain/publishing/publish';
@@ -6,10 +7,10 @@ import { storedSubject } from '../../domain/publishing/publish-subject';
 import { isRollup, rolledUpSubjects } from '../../domain/publishing/rollup';
 import { additionOf, canDisplace } from '../../domain/publishing/room';
 import { err, ok } from '../../lib/result';
-import { storedMessageReply } from '../../wire/ops/stored-message';
 import { streamDetailReply } from '../../wire/ops/stream-detail';
-import { isRefusal, requestApi, requestStreamInfo, type Queried } from '../account/api-request';
+import { requestStreamInfo, type Queried } from '../account/api-request';
 import type { PipelineDeps } from '../deps';
+import { getMessage } from '../messages/message';
 import { readRoom, wouldDisplace } from './room';
 
 /** A stream with the settings that its leader has just reported. */
@@ -41,9 +42,12 @@ export async function countHarmless(
   deps: PipelineDeps,
   target: PublishTarget,
   messages: readonly Outgoing[],
+  neededFrom?: Count,
 ): Queried<number> {
   const { stream, config } = target;
-  const room = canDisplace(config) ? await readRoom(deps, stream, messages.map(additionOf)) : ok(messages.length);
+  const room = canDisplace(config)
+    ? await readRoom(deps, stream, messages.map(additionOf), neededFrom)
+    : ok(messages.length);
   if (!room.ok) return room;
   if (room.value === 0) return err(wouldDisplace);
   if (!config.allowMsgSchedules) return room;
@@ -68,10 +72,9 @@ function purgesOwnSubject(message: Outgoing): boolean {
  * https://github.com/nats-io/nats-server/blob/v2.15.4/server/filestore.go#L5503
  */
 async function hasSchedule(deps: PipelineDeps, { stream, config }: PublishTarget, subject: string): Queried<boolean> {
-  const place = streamPlace(stream);
-  const body = JSON.stringify({ last_by_subj: storedSubject(config, subject) });
-  const last = await requestApi(deps, place, ['STREAM', 'MSG', 'GET', place.name], body, storedMessageReply);
-  if (!last.ok) return isRefusal(last.error, 'messageNotFound') ? ok(false) : last;
+  const last = await getMessage(deps, streamPlace(stream), { last_by_subj: storedSubject(config, subject) });
+  if (!last.ok) return last;
+  if (last.value === null) return ok(false);
   const { headers } = last.value;
   return ok(headers.kind === 'read' && headers.fields.some(([name]) => name === 'Nats-Schedule'));
 }

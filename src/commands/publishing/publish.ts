@@ -10,7 +10,7 @@ import {
   type PublishManyReport,
   type ReceivingStream,
 } from '../../domain/publishing/publish';
-import { subjectRefusal } from '../../domain/publishing/publish-subject';
+import { storedSubject, subjectRefusal } from '../../domain/publishing/publish-subject';
 import type { AccountQueryFailure } from '../../domain/account/queries';
 import { isRollup } from '../../domain/publishing/rollup';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
@@ -23,6 +23,7 @@ import type { PipelineDeps } from '../deps';
 import { refusalOf, type Queried } from '../account/api-request';
 import type { JobContext, JobStarter } from '../account/jobs';
 import { clientFailure, ownConnection } from '../account/own-connection';
+import { noteCopies } from '../failures/note-copies';
 import { canHarm, countHarmless, readTarget, type PublishTarget } from './harmless';
 import { planRollup } from './rollup';
 
@@ -43,7 +44,10 @@ type Sent = Result<PublishAck, AccountQueryFailure>;
 const rollupUnconfirmed = { kind: 'notSent', reason: 'rollupUnconfirmed' } as const;
 
 /** Publishes one message, once. */
-export async function publish(deps: PipelineDeps, { stream, publication, rollupBasis }: PublishArgs): Promise<Sent> {
+export async function publish(
+  deps: PipelineDeps,
+  { stream, publication, rollupBasis, again }: PublishArgs,
+): Promise<Sent> {
   const { subject, headers } = publication;
   const transport = ownConnection(deps, streamPlace(stream).account);
   if (!transport.ok) return transport;
@@ -57,6 +61,11 @@ export async function publish(deps: PipelineDeps, { stream, publication, rollupB
     if (!harmless.ok) return harmless;
   }
   const sent = await send(deps, transport.value, target.value.config, publication);
+  if (sent.ok && again !== undefined && deps.failures) {
+    const storedAs = storedSubject(target.value.config, subject);
+    const copy = { of: [again], sequence: sent.value.sequence, subject: storedAs, at: deps.clock.now() };
+    await noteCopies(deps, deps.failures(), stream, [copy]);
+  }
   return plan !== null && sent.ok && !sent.value.duplicate ? ok({ ...sent.value, purged: plan.value.messages }) : sent;
 }
 

@@ -1,4 +1,5 @@
 import type { AccountQueryFailure } from '../../domain/account/queries';
+import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
 import { readStreamConfig } from '../../domain/config/stream/wire';
 import { canDisplace, roomFor, type Addition, type SubjectFill } from '../../domain/publishing/room';
@@ -18,7 +19,12 @@ const maxCountedSubjects = 32;
  * Asks the leaders how many of these messages, from the first on, displace nothing that a consumer needs. Earlier
  * messages must have been acknowledged. If only some fit, publish those and ask again: none means `wouldDisplace`.
  */
-export async function readRoom(deps: PipelineDeps, stream: StreamKey, additions: readonly Addition[]): Queried<number> {
+export async function readRoom(
+  deps: PipelineDeps,
+  stream: StreamKey,
+  additions: readonly Addition[],
+  neededFrom?: Count,
+): Queried<number> {
   const place = streamPlace(stream);
   const info = await requestStreamInfo(deps, place, streamInfoReply);
   if (!info.ok) return info;
@@ -26,11 +32,11 @@ export async function readRoom(deps: PipelineDeps, stream: StreamKey, additions:
   const { config } = readStreamConfig(info.value.config);
   if (!canDisplace(config)) return ok(additions.length);
   // Far from its limits, a stream has room whatever its consumers need.
-  const whateverIsNeeded = roomFor({ config, stored, consumers: [] }, additions);
+  const whateverIsNeeded = roomFor({ config, stored, consumers: [], neededFrom }, additions);
   if (whateverIsNeeded === additions.length) return ok(whateverIsNeeded);
   const consumers = await listConsumerStates(deps, place);
   if (!consumers.ok) return consumers;
-  const fill = { config, stored, consumers: consumers.value };
+  const fill = { config, stored, consumers: consumers.value, neededFrom };
   const room = roomFor(fill, additions);
   if (room > 0 || config.maxMsgsPerSubject === 'unlimited') return ok(room);
   const subjects = new Map<string, SubjectFill>();

@@ -41,6 +41,7 @@ export const publishingContract = {
         ttl: v.nullable(v.union([finite, v.literal('never')])),
       }),
       rollupBasis: v.exactOptional(text),
+      again: v.exactOptional(count),
     }),
     value: typed<PublishAck>(),
     audit: {

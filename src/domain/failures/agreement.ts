@@ -8,8 +8,7 @@ type Promised = Pick<ResendPlan, 'messages' | 'publishing' | 'direct' | 'mayRepe
 
 /** Changes with whatever a person would want to confirm anew, but not with the stream's own traffic. */
 export function basisOf({ messages, publishing, direct, mayRepeat }: Promised): string {
-  const published = publishing.map((one) => ({ ...one, displaces: one.displaces > 0 }));
-  return fingerprint(JSON.stringify([messages, mayRepeat, published, direct.filter(isOffered)]));
+  return fingerprint(JSON.stringify([messages, mayRepeat, publishing, direct.filter(isOffered)]));
 }
 
 /** Whether the plan has named everyone who would now get a message that is published on this route. */

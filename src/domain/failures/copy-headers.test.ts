@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { HeaderLines } from '../publishing/publish';
-import { carriedHeaders, headerValue } from './copy-headers';
+import { carriedHeaders, headerValue, originalsOf } from './copy-headers';
 
 function messageWith(text: string) {
   const lines = text === '' ? [] : text.split(', ');
@@ -24,4 +24,16 @@ it.each([
 it('takes the last value of a header, in any case of its name', () => {
   const message = messageWith('X-To: a, x-to: b');
   expect([headerValue(message, 'X-TO'), headerValue(message, 'other')]).toEqual(['b', null]);
+});
+
+it.each([
+  ['Nats-Msg-Id: order-5', []],
+  ['Nats-Msg-Id: again-S-7-1800000000000, Conclave-Stream: S, Conclave-Sequence: 5', [5, 7]],
+  ['Nats-Msg-Id: again-5-1800000000000-a1b2', [5]],
+  ['Nats-Msg-Id: again-FAILED_S-1-1800000000000, Conclave-Stream: S, Conclave-Sequence: 5', [5]],
+  ['Nats-Msg-Id: again-DEAD-5-1800000000000, Conclave-Stream: DEAD, Conclave-Sequence: 5', []],
+  ['Nats-Msg-Id: again-5-1800000000000, Nats-Stream-Source: UP 9', []],
+  ['Nats-Msg-Id: again-x, Conclave-Stream: S, Conclave-Sequence: five', []],
+])('a message of S with "%s" stands for %j', (lines, originals) => {
+  expect(originalsOf(messageWith(lines), 'S')).toEqual(originals);
 });

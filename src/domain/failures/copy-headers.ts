@@ -1,3 +1,4 @@
+import { count, type Count } from '../base/count';
 import { streamPlace } from '../base/ids';
 import type { LocalMs } from '../base/time';
 import type { StreamMessage } from '../messages/reading/messages';
@@ -28,12 +29,40 @@ export function carriedHeaders(message: WithHeaders): HeaderLines {
   return id === null ? own : [...own, [originalId, id]];
 }
 
-export function resentHeaders({ stream, sequence, earlier }: TrackedMessage, message: WithHeaders): HeaderLines {
+/** Whether it is the copy of a failed message in the stream that keeps those. */
+export function isKeptMessage(message: Pick<StreamMessage, 'headers'>): boolean {
+  return headerValue(message, 'Conclave-Failure') !== null;
+}
+
+/** A kept message that is replayed names the failed one, as its other copies do. */
+export function resentHeaders(
+  { stream, consumer, sequence, earlier }: TrackedMessage,
+  message: WithHeaders,
+): HeaderLines {
+  const stated = (name: string) => (consumer === null && isKeptMessage(message) ? headerValue(message, name) : null);
   return [
     ...carriedHeaders(message),
-    ['Conclave-Stream', streamPlace(stream).name],
-    ['Conclave-Sequence', String(earlier[0] ?? sequence)],
+    ['Conclave-Stream', stated('Conclave-Stream') ?? streamPlace(stream).name],
+    ['Conclave-Sequence', stated('Conclave-Sequence') ?? String(earlier[0] ?? sequence)],
   ];
+}
+
+/**
+ * The sequences of its own stream that a message was sent again for, or corrects. The header names the first of a chain
+ * of failed copies, and the id the latest.
+ */
+export function originalsOf(message: Pick<StreamMessage, 'headers'>, stream: string): readonly Count[] {
+  const id = headerValue(message, 'Nats-Msg-Id') ?? '';
+  const isPassedOn = () => ['Nats-Stream-Source', 'Nats-Stream'].some((name) => headerValue(message, name) !== null);
+  if (!id.startsWith('again-') || isPassedOn()) return [];
+  const named = headerValue(message, 'Conclave-Stream');
+  const ownPrefix = `again-${stream}-`;
+  const inId = id.slice(named === stream && id.startsWith(ownPrefix) ? ownPrefix.length : 'again-'.length);
+  const stated = [
+    named === stream ? headerValue(message, 'Conclave-Sequence') : null,
+    /^(\d+)-\d{13}(?:-\w+)?$/.exec(inId)?.[1],
+  ];
+  return stated.flatMap((text) => (text && /^\d{1,19}$/.test(text) ? [count(BigInt(text))] : []));
 }
 
 /** The `Nats-Msg-Id` of a copy. It is the same for each try of one attempt, so that a stream stores only one of them. */

@@ -21,10 +21,9 @@ export function followModel(ledger: FailureLedger, model: ClusterModel, listenin
     return keepStreams.get(stream);
   };
   for (const failure of ledger.failures) {
-    const { stream, sequence, time, kept, attempt } = failure;
+    const { stream, sequence, kept, attempt } = failure;
     const source = model.streams.get(stream);
-    const isReplaced = (source?.created ?? 0) > (time ?? Infinity) + maxClockSkew;
-    if (!failure.isRemoved && (isReplaced || startsAfter(source, sequence)))
+    if (!failure.isRemoved && (isOfEarlierStream(failure, source) || startsAfter(source, sequence)))
       ledger.change(failure, { isRemoved: true });
     if (kept !== null && startsAfter(keepOf(stream), kept)) ledger.change(failure, { kept: null, isMissed: true });
     if (attempt?.outcome === 'stored') {
@@ -43,6 +42,11 @@ export function forgetStream(ledger: FailureLedger, deleted: StreamKey): void {
     } else if (failure.kept === null) ledger.drop(failure);
     else ledger.change(failure, { isRemoved: true });
   }
+}
+
+/** Whether its stream has been created again since it failed. */
+export function isOfEarlierStream({ time }: Pick<FailedMessage, 'time'>, stream: StreamModel | undefined): boolean {
+  return (stream?.created ?? 0) > (time ?? Infinity) + maxClockSkew;
 }
 
 function startsAfter(stream: StreamModel | undefined, sequence: FailedMessage['sequence']): boolean {

@@ -48,7 +48,7 @@ function given({ config, consumers = [consumer('A')], isMirrored, isKept, failed
   const message = ledger.failures[0]!;
   if (isKept) ledger.change(message, { kept: 1 });
   const route = routerFor(destination)(subject);
-  const planned = ledger.failures.map((one) => ({ message: one, route, size: 100 }));
+  const planned = ledger.failures.map((one) => ({ message: one, route }));
   const plan = (isDirect = false, offer: DirectOffer = { kind: 'offered' }) => ({
     ...countPlan(planned, { isDirect, removesOriginals: true, rate: null }, ledger, () => offer),
     mayRepeat: 0,
@@ -110,17 +110,6 @@ it.each<[string, Case, number]>([
   expect(given(situation).plan().removable).toBe(removable);
 });
 
-it.each<[Partial<StreamConfig>, number]>([
-  [{}, 0],
-  [{ maxMsgs: 11 }, 0],
-  [{ maxMsgs: 10 }, 1],
-  [{ maxMsgs: 10, discard: 'new' }, 0],
-  [{ maxBytes: 1000 }, 4],
-  [{ maxMsgsPerSubject: 5 }, 1],
-])('messages that a copy can displace with %j', (config, displaces) => {
-  expect(given({ config }).plan().publishing[0]?.displaces).toBe(displaces);
-});
-
 describe('a plan', () => {
   it('names who gets a duplicate, and sends one copy for two consumers that have failed', () => {
     const plan = given({ consumers: [...both, consumer('C')], failedBy: ['A', 'B'] }).plan();
@@ -148,7 +137,6 @@ describe('a plan', () => {
   it('has another basis with other receivers, but not with a fuller stream', () => {
     const basis = (situation: Case) => basisOf(given(situation).plan());
     expect(basis({ consumers: both })).not.toBe(basis({}));
-    expect(basis({ config: { maxMsgs: 10 } })).not.toBe(basis({}));
-    expect(basis({ config: { maxMsgs: 10 } })).toBe(basis({ config: { maxMsgs: 9 } }));
+    expect(basis({ config: { maxMsgs: 10 } })).toBe(basis({}));
   });
 });

@@ -1,4 +1,3 @@
-import { approximate } from '../base/count';
 import type { ConsumerKey } from '../base/ids';
 import { chooseWay, waysOf, type RoutedMessage } from './choose-way';
 import type { FailureLedger } from './ledger';
@@ -10,12 +9,7 @@ import type { SkipReason } from './tracked-message';
 export interface PlannedMessage {
   readonly message: RoutedMessage;
   readonly route: PublishRoute | SkipReason;
-  /** Of its subject, headers and body (bytes). */
-  readonly size: number;
 }
-
-/** What a stream stores with each copy besides, including the headers that Conclave adds (bytes). */
-const overhead = 300;
 
 export type PlanCounts = Pick<ResendPlan, 'messages' | 'publishing' | 'direct' | 'skipped' | 'removable'>;
 
@@ -31,7 +25,7 @@ export function countPlan(
   const skipped: Partial<Record<SkipReason, number>> = {};
   const served = new Set<RoutedMessage>();
   const counts = { messages: 0, removable: 0 };
-  for (const { message, route, size } of planned) {
+  for (const { message, route } of planned) {
     if (served.has(message)) continue;
     const ways = waysOf(message, route, ledger);
     let isOffered = false;
@@ -53,7 +47,7 @@ export function countPlan(
     counts.removable += Number(ways.isRemovable);
     const into = publishing.get(route.destination) ?? new PublishingCount(route.destination);
     publishing.set(route.destination, into);
-    into.add(size, route.receivers, ways.bystanders);
+    into.add(route.receivers, ways.bystanders);
   }
   return {
     ...counts,
@@ -70,13 +64,11 @@ export function countPlan(
 class PublishingCount {
   readonly #receivers = new Map<ConsumerKey, { messages: number; duplicates: number }>();
   #messages = 0;
-  #bytes = 0;
 
   constructor(private readonly destination: PublishDestination) {}
 
-  add(size: number, receivers: PublishRoute['receivers'], bystanders: PublishRoute['receivers']): void {
+  add(receivers: PublishRoute['receivers'], bystanders: PublishRoute['receivers']): void {
     this.#messages += 1;
-    this.#bytes += size + overhead;
     for (const { key } of receivers) this.#of(key).messages += 1;
     for (const { key } of bystanders) this.#of(key).duplicates += 1;
   }
@@ -89,21 +81,7 @@ class PublishingCount {
       receivers: [...this.#receivers].map(([consumer, counts]) => ({ consumer, ...counts })),
       copiedTo,
       isRepublished: config.republish !== null,
-      displaces: this.#displaces,
     };
-  }
-
-  /** The limit on bytes is converted to messages by the stream's average size. */
-  get #displaces(): number {
-    const { config, stored } = this.destination;
-    const [messages, bytes] = [approximate(stored.messages), approximate(stored.bytes)];
-    const beyond = (limit: typeof config.maxMsgs, wanted: number) =>
-      limit === 'unlimited' || limit <= 0 ? 0 : Math.max(wanted - approximate(limit), 0);
-    const isLimitedBySubject = beyond(config.maxMsgsPerSubject, Infinity) > 0 && !config.discardNewPerSubject;
-    const bySubject = isLimitedBySubject ? this.#messages : 0;
-    if (config.discard === 'new') return bySubject;
-    const byBytes = Math.ceil((beyond(config.maxBytes, bytes + this.#bytes) * messages) / Math.max(bytes, 1));
-    return Math.max(bySubject, byBytes, beyond(config.maxMsgs, messages + this.#messages));
   }
 
   #of(consumer: ConsumerKey) {

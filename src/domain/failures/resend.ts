@@ -85,8 +85,6 @@ export interface PlannedPublishing {
   /** Mirrors and sources of the stream, which get what their filters match. */
   readonly copiedTo: readonly StreamKey[];
   readonly isRepublished: boolean;
-  /** The most stored messages that the stream's limits can remove to make room. */
-  readonly displaces: number;
 }
 
 /** The messages of one consumer for which publishing would reach others too, or is not possible. */
@@ -132,6 +130,8 @@ export type ResendTrouble =
   /** Another run is sending messages of the same stream. */
   | { readonly kind: 'taken' }
   | { readonly kind: 'tooManyRuns' }
+  /** A range of kept messages, which stay when they have been sent again and processed. */
+  | { readonly kind: 'keptRange' }
   | { readonly kind: 'tooManyMessages'; readonly limit: number }
   /** A stream has more consumers than could be listed, or some did not respond. */
   | { readonly kind: 'consumersUnknown' }

@@ -55,6 +55,7 @@ export type ResendWay = 'publish' | 'direct';
 /** Why a message cannot be sent. */
 export const skipReasons = [
   'gone',
+  'sentAlready',
   'consumerGone',
   'filterChanged',
   'noSubject',
@@ -111,6 +112,11 @@ export const isSent = (attempt: ResendAttempt | null): attempt is SentAttempt =>
 /** Its run has not sent it yet, or does not know yet whether it has. */
 export function isUnsent({ attempt, isDismissed }: TrackedMessage): boolean {
   return !isDismissed && (attempt?.outcome === 'queued' || attempt?.outcome === 'inDoubt');
+}
+
+/** It has failed, and no copy of it is known to be on its way or processed. */
+export function awaitsCopy({ consumer, attempt }: TrackedMessage): boolean {
+  return consumer !== null && (!isSent(attempt) || attempt.outcome === 'failed');
 }
 
 /** Its copy is stored, and its original is still to be removed. */

@@ -28,6 +28,8 @@ export interface PublishArgs {
   readonly publication: Publication;
   /** Of the plan that the user has confirmed. A rollup is not sent without it. */
   readonly rollupBasis?: string;
+  /** The stored message that this one is published in place of. */
+  readonly again?: Count;
 }
 
 /** The stream stored the message. A lost acknowledgement is a failure: `outcomeUnknown`. */

@@ -14,6 +14,8 @@ export interface StreamFill {
   readonly stored: StoredData;
   /** If they are fewer than `stored.consumerCount`, the others are taken to need everything. */
   readonly consumers: readonly ConsumerInterest[];
+  /** The first message that is needed besides, such as a failed one that is still to be sent again. */
+  readonly neededFrom?: Count | undefined;
   /** Narrows the answer under a limit per subject. */
   readonly subjects?: ReadonlyMap<string, SubjectFill>;
 }
@@ -110,7 +112,8 @@ function firstNeeded(fill: StreamFill, consumers: readonly ConsumerInterest[]): 
   if (needsAll(fill)) return fill.stored.firstSeq;
   const behind = consumers.filter((consumer) => unacknowledged(consumer) !== 0);
   const floors = behind.map(({ facts }) => (facts.ackPending === 0 ? facts.delivered : facts.ackFloor).streamSeq);
-  return add(floors.reduce(min, fill.stored.lastSeq), 1);
+  const first = add(floors.reduce(min, fill.stored.lastSeq), 1);
+  return min(first, fill.neededFrom ?? first);
 }
 
 /** A work queue and an interest stream hold only what is still needed. */

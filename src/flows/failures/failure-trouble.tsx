@@ -33,7 +33,15 @@ function describeTrouble(t: Translate, trouble: FailureTroubleProps['trouble']):
   return hasOwnWords(trouble) ? t(`failures:trouble.${trouble.kind}`) : describeQueryFailure(t, trouble);
 }
 
-const kindsWithOwnWords = ['noStream', 'planChanged', 'notSaved', 'taken', 'consumersUnknown', 'workerGone'] as const;
+const kindsWithOwnWords = [
+  'noStream',
+  'planChanged',
+  'notSaved',
+  'taken',
+  'consumersUnknown',
+  'workerGone',
+  'keptRange',
+] as const;
 
 function hasOwnWords(trouble: { readonly kind: string }): trouble is { kind: (typeof kindsWithOwnWords)[number] } {
   return kindsWithOwnWords.some((kind) => kind === trouble.kind);

@@ -17,7 +17,6 @@ const published = {
   receivers: [receiver('billing', 0)],
   copiedTo: [],
   isRepublished: false,
-  displaces: 0,
 };
 const none = { direct: [], skipped: {}, removable: 0, inDoubt: 0, mayRepeat: 0, dueRemovals: 0, needsConnection: [] };
 
@@ -34,13 +33,12 @@ it('warns of nothing if only the failed consumer gets the messages', () => {
 
 it('warns of every other receiver, of displaced messages and of those that are left out', () => {
   const receivers = [receiver('archive', 10), receiver('billing', 0), receiver('audit', 4)];
-  const publishing = [{ ...published, receivers, copiedTo: [streamOf('MIRROR')], isRepublished: true, displaces: 7 }];
+  const publishing = [{ ...published, receivers, copiedTo: [streamOf('MIRROR')], isRepublished: true }];
   expect(warningsOf({ publishing, mayRepeat: 1, skipped: { gone: 2 } })).toEqual([
     'The consumer archive gets 10 messages a second time.',
     'The consumer audit gets 10 messages, 4 of them a second time.',
     'Mirrors and sources get them too, if their filters match: MIRROR.',
     'The stream ORDERS republishes what it stores, so the subscribers of that get them too.',
-    'To make room, the limits of ORDERS may remove up to 7 stored messages.',
     '1 message may have arrived before, and could be processed twice.',
     '2 messages are left out: the stream no longer has the message',
   ]);

@@ -45,7 +45,7 @@ export function describeResendPlan(t: Translate, plan: ResendPlan, choices: Rese
 }
 
 function describePublishing(t: Translate, planned: PlannedPublishing): readonly PlanSentence[] {
-  const { messages, copiedTo, isRepublished, displaces } = planned;
+  const { messages, copiedTo, isRepublished } = planned;
   const stream = streamText(planned.stream);
   const receivers = planned.receivers.toSorted((a, b) => Number(a.duplicates > 0) - Number(b.duplicates > 0));
   const others = receivers.slice(maxNamedReceivers).map(({ consumer }) => consumerText(consumer));
@@ -63,7 +63,6 @@ function describePublishing(t: Translate, planned: PlannedPublishing): readonly 
       ? []
       : [warning(t('failures:plan.copiedTo', { streams: formatList(copiedTo.map(streamText)) }))]),
     ...(isRepublished ? [warning(t('failures:plan.republished', { stream }))] : []),
-    ...(displaces > 0 ? [warning(t('failures:plan.displaces', { count: displaces, stream }))] : []),
   ];
 }
 

@@ -140,7 +140,12 @@ function Publisher({
     if (sending) return;
     setSending(true);
     const publication = original === null ? publicationOf(sent) : republicationOf(original, sent);
-    const result = await ask('publish', { stream, publication, ...confirmed });
+    const result = await ask('publish', {
+      stream,
+      publication,
+      ...confirmed,
+      ...(original && { again: original.seq }),
+    });
     const check = original !== null && result.ok ? await readBack(ask, stream, result.value, publication) : null;
     setSending(false);
     setAnswers((before) =>

@@ -144,6 +144,7 @@ export class ActionsModule implements EngineModule {
         report: (loss) => modules.get(DiagnosisModule).reportLoss(loss),
         isRequested: (...asked) => isLossRequested(modules.get(ActivityModule).activity.rows, ...asked),
       },
+      failures: () => modules.get(ActivityModule).failures,
       comparisons: () => modules.get(ComparisonsModule).all,
       leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),
       isReadOnly: () => identity().role === 'observer',

@@ -68,6 +68,7 @@ export default {
   },
   skipped: {
     gone: 'the stream no longer has the message',
+    sentAlready: 'the stream shows that the message has been sent again already',
     consumerGone: 'the consumer no longer exists',
     filterChanged: 'the consumer’s filter would not match the message',
     noSubject: 'the header is missing, or does not hold a subject to publish to',
@@ -168,8 +169,6 @@ export default {
     noReceiver: 'No consumer of {{stream}} would get them.',
     copiedTo: 'Mirrors and sources get them too, if their filters match: {{streams}}.',
     republished: 'The stream {{stream}} republishes what it stores, so the subscribers of that get them too.',
-    displaces_one: 'To make room, the limits of {{stream}} may remove {{count}} stored message.',
-    displaces_other: 'To make room, the limits of {{stream}} may remove up to {{count}} stored messages.',
     direct_one: '{{count}} message is delivered directly to the clients of {{consumer}}, and to no other consumer.',
     direct_other: '{{count}} messages are delivered directly to the clients of {{consumer}}, and to no other consumer.',
     removes_one: '{{count}} original is removed, after the stream has stored the new message.',
@@ -213,6 +212,8 @@ export default {
     consumersUnknown:
       'Conclave cannot tell who would get the messages, because not all consumers of the stream could be listed.',
     workerGone: 'No client of the consumer takes messages any more. Start one, and resume the run.',
+    keptRange:
+      'Kept messages stay after they have been processed, so send them from the list of failed messages, or search for those that you need and replay the matches.',
     noStream: 'The stream that kept them has been deleted. Start keeping them again to create it.',
   },
   keep: {

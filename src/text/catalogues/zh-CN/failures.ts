@@ -66,6 +66,7 @@ export default {
   },
   skipped: {
     gone: '流中已没有该消息',
+    sentAlready: '流中的记录表明该消息已经重新发送过',
     consumerGone: '消费者已不存在',
     filterChanged: '消费者的过滤条件不会匹配该消息',
     noSubject: '缺少该消息头，或其值不是可发布的主题',
@@ -151,7 +152,6 @@ export default {
     noReceiver: '{{stream}} 的消费者都不会收到这些消息。',
     copiedTo: '过滤条件匹配时，以下镜像和源也会收到：{{streams}}。',
     republished: '流 {{stream}} 会重新发布所存储的消息，相应的订阅者也会收到。',
-    displaces_other: '为腾出空间，{{stream}} 的限制最多可能删除 {{count}} 条已存储的消息。',
     direct_other: '{{count}} 条消息将直接投递给 {{consumer}} 的客户端，其他消费者不会收到。',
     removes_other: '最多删除 {{count}} 条原消息，每条都在流存储新消息之后删除。',
     leaves_other: '{{count}} 条原消息留在流中，不会有消费者收到。',
@@ -179,6 +179,7 @@ export default {
     tooManyMessages: '该范围超过 {{limit}} 条消息，这是目前可重放的上限。请选择更小的范围。',
     consumersUnknown: '无法列出该流的全部消费者，因此 Conclave 无法确定谁会收到这些消息。',
     workerGone: '该消费者已没有客户端接收消息。请启动一个客户端，然后继续任务。',
+    keptRange: '保留的消息在处理后仍会留存，因此请从失败消息列表中发送，或先搜索所需的消息，再重放匹配项。',
     noStream: '保留这些消息的流已被删除。重新开始保留即可创建它。',
   },
   keep: {

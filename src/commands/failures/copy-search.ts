@@ -1,0 +1,97 @@
+import { add, approximate, compare, max, min, subtract, type Count } from '../../domain/base/count';
+import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { localMs, serverMs } from '../../domain/base/time';
+import { originalsOf } from '../../domain/failures/copy-headers';
+import { maxClockSkew } from '../../domain/failures/follow-model';
+import type { FailureLedger } from '../../domain/failures/ledger';
+import type { TrackedMessage } from '../../domain/failures/tracked-message';
+import { sequencesBefore } from '../../domain/messages/reading/message-search';
+import type { StreamFacts } from '../../domain/messages/reading/messages';
+import { ok } from '../../lib/result';
+import type { StoredMessage } from '../../wire/ops/stored-message';
+import type { Queried } from '../account/api-request';
+import type { PipelineDeps } from '../deps';
+import { rangeScanner } from '../messages/range-scanner';
+import { mayCloseLink } from '../messages/request-message';
+import { sequenceAt } from '../messages/sequence-at';
+import { streamFacts } from '../messages/stream-facts';
+import { readingTime } from './content-index';
+import { noteCopies, type StoredCopy } from './note-copies';
+
+/** Of a stream's newest messages. The leader sends them one by one, and a direct get in batches. */
+const maxSearched = { fromLeader: 20_000, direct: 200_000, bytes: 128 * 1024 * 1024 } as const;
+
+const never = new AbortController().signal;
+
+/** Searches what a stream has stored since some messages failed for the copies that another page or service has sent. */
+export class CopySearch {
+  /** The failures that have turned out to have a copy. */
+  readonly found = new Set<TrackedMessage>();
+  #range: { readonly from: Count; readonly to: Count } | null = null;
+  #next: Count = 0;
+
+  constructor(
+    private readonly ledger: FailureLedger,
+    readonly stream: StreamKey,
+    private readonly failures: readonly TrackedMessage[],
+  ) {}
+
+  /** Of the messages that were there at first. A busy stream would never let the search end otherwise. */
+  get progress(): { readonly done: number; readonly of: number } {
+    if (this.#range === null) return { done: 0, of: 0 };
+    const end = add(this.#range.to, 1);
+    const of = compare(this.#range.from, end) < 0 ? sequencesBefore(end, this.#range.from) : 0;
+    return { done: compare(this.#next, end) < 0 ? sequencesBefore(this.#next, this.#range.from) : of, of };
+  }
+
+  /** Reads for a moment, also what has been stored since the last time. */
+  async advance(deps: PipelineDeps): Queried<null> {
+    const { stream, ledger } = this;
+    if (await mayCloseLink(deps, stream)) return ok(null);
+    const facts = await streamFacts(deps, streamPlace(stream));
+    if (!facts.ok) return facts;
+    const to = facts.value.lastSeq;
+    if (this.#range === null) {
+      const from = await this.#start(deps, facts.value);
+      if (!from.ok) return from;
+      this.#range = { from: from.value, to };
+      this.#next = from.value;
+    }
+
+    const shift = deps.model()?.streams.get(stream)?.clockShift ?? 0;
+    const { name } = streamPlace(stream);
+    const copies: StoredCopy[] = [];
+    let next = this.#next;
+    const take = (message: StoredMessage) => {
+      const of = originalsOf(message, name);
+      if (of.length > 0)
+        copies.push({ of, sequence: message.seq, subject: message.subject, at: localMs(message.time + shift) });
+      next = add(message.seq, 1);
+      return true;
+    };
+    const scan = rangeScanner(deps, { stream, from: next, to, filter: '' }, never);
+    const until = deps.clock.now() + readingTime;
+    while (compare(next, to) <= 0 && deps.clock.now() <= until) {
+      const read = await scan(next, Infinity, facts.value, take);
+      if (!read.ok) return read;
+      for (const message of read.value.messages) take(message);
+      if (!read.value.more) next = add(to, 1);
+    }
+    const noted = await noteCopies(deps, ledger, stream, copies);
+    if (!noted.ok) return noted;
+    for (const failure of noted.value) this.found.add(failure);
+    this.#next = next;
+    return ok(null);
+  }
+
+  async #start(deps: PipelineDeps, { allowDirect, messages, bytes, lastSeq }: StreamFacts): Queried<Count> {
+    const { stream, failures } = this;
+    const earliest = failures.reduce((first, { time }) => Math.min(first, time ?? 0), Infinity);
+    const since = await sequenceAt(deps, { stream, time: serverMs(Math.max(earliest - maxClockSkew, 0)) }, never);
+    if (!since.ok) return since;
+    const bySize = Math.ceil((maxSearched.bytes * approximate(messages)) / Math.max(approximate(bytes), 1));
+    const most = Math.min(allowDirect ? maxSearched.direct : maxSearched.fromLeader, bySize);
+    const afterOriginal = add(failures.map(({ sequence }) => sequence).reduce(min), 1);
+    return ok(max(max(since.value ?? add(lastSeq, 1), afterOriginal), subtract(add(lastSeq, 1), most)));
+  }
+}
