@@ -78,7 +78,8 @@ describe('the state folder of the fourth release', { timeout: 180_000 }, () => {
     const handovers = ann.watch('handovers');
     const saved = documentOf('handovers') as readonly Handover[];
     await expectRows(handovers, ...saved.map(({ id }) => ({ id })));
-    for (const { id, stream } of saved.filter(({ state }) => state === 'stopped'))
+    // The others keep applications waiting, and so go on by themselves.
+    for (const { id, stream } of saved.filter(({ step }) => step === 0))
       expect(await ann.value('controlHandover', { id, stream, control: 'resume' })).toBe(true);
     await expectRows(handovers, ...saved.map(({ id }) => ({ id, state: 'done' })));
 

@@ -62,7 +62,11 @@ describe('every name from the fourth release still exists', () => {
 });
 
 it('the unfinished handovers and the notes on origins of the fourth release are read whole', () => {
-  expect(readHandovers(documentOf('handovers'))).toMatchObject(documentOf('handovers'));
+  // A conversion now ends by keeping the previous stream.
+  const saved = (documentOf('handovers') as readonly Handover[]).map((one) =>
+    one.kind === 'convert' ? { ...one, steps: one.steps.with(-1, { ...one.steps.at(-1)!, name: 'keep' }) } : one,
+  );
+  expect(readHandovers(documentOf('handovers'))).toMatchObject(saved);
   expect([...readOrigins(documentOf('origins'))]).toMatchObject(documentOf('origins'));
 });
 

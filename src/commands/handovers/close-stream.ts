@@ -1,11 +1,13 @@
 import type { JsonObject } from '../../domain/config/schema/write';
-import { isClosed } from '../../domain/handovers/closed-subject';
+import { isClosed } from '../../domain/base/closed-subject';
 import type { SeenStream } from '../../domain/handovers/plan';
-import { closedSettings, textsIn } from '../../domain/handovers/settings';
+import { closedSettings, takesWrites, textsIn } from '../../domain/handovers/settings';
+import { err } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import { pubAckReply } from '../../wire/ops/pub-ack';
 import { isRefusal, refusalOf } from '../account/api-request';
 import type { HandoverAttempt, SiteStream } from './site-stream';
+import type { HandoverContext } from './step';
 
 /** Where the leader cannot be asked what is on its way, the last sequence must stand still for this long (ms). */
 const quietTime = 500;
@@ -24,6 +26,14 @@ export async function closeStream(stream: SiteStream, seen: SeenStream, token: s
     before = now.value.lastSeq;
     await sleep(stream.patience.clock, quietTime);
   }
+}
+
+/** The stream that gives, unless it has been opened or written to since it was closed. */
+export async function stillClosed({ from, record }: HandoverContext): HandoverAttempt<SeenStream> {
+  const original = await from.look();
+  if (!original.ok) return original;
+  const { settings, lastSeq } = original.value;
+  return takesWrites(settings) || lastSeq !== record.lastSeq ? err({ kind: 'writtenAgain' }) : original;
 }
 
 /**

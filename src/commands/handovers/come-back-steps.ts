@@ -7,12 +7,19 @@
  */
 import { serverMs, type DurationMs } from '../../domain/base/time';
 import { failoverMarkIn, type FailoverMark } from '../../domain/cluster/model/failover-mark';
+import type { JsonObject } from '../../domain/config/schema/write';
 import { headerValue } from '../../domain/failures/copy-headers';
 import type { SeenStream } from '../../domain/handovers/plan';
-import { keepsLatest } from '../../domain/handovers/plan-come-back';
-import { settingsIn, withFailoverMark } from '../../domain/handovers/settings';
+import {
+  limitsSubjects,
+  mirrorSettings,
+  objectIn,
+  settingsIn,
+  withFailoverMark,
+} from '../../domain/handovers/settings';
 import type { HeaderLines } from '../../domain/publishing/publish';
 import { ownHeaders } from '../../domain/publishing/republish';
+import { additionOf } from '../../domain/publishing/room';
 import { err, ok } from '../../lib/result';
 import { pubAckReply } from '../../wire/ops/pub-ack';
 import type { StoredMessage } from '../../wire/ops/stored-message';
@@ -21,7 +28,8 @@ import type { PipelineDeps } from '../deps';
 import { getMessage } from '../messages/message';
 import { batchBytes, scanLeader } from '../messages/scan-forward';
 import { sequenceAt } from '../messages/sequence-at';
-import { digestsOf, endOf } from './compare';
+import { readRoom, wouldDisplace } from '../publishing/room';
+import { asLack, compareRange, digestsOf, endOf } from './compare';
 import { digestAsDelivered, digested } from './read-digests';
 import { done, failedRequest, type HandoverAttempt } from './site-stream';
 import { tally, type Step, type HandoverContext } from './step';
@@ -58,35 +66,54 @@ export const recoverMessages: Step = async (context) => {
   const promoted = await context.to.look();
   if (!promoted.ok) return promoted;
   const mark = failoverMarkIn(promoted.value.settings['metadata']);
-  const first = mark === null ? err({ kind: 'edited' } as const) : await firstUnshared(context.deps, mark);
+  if (mark === null) return err({ kind: 'edited' });
+  const first = await firstUnshared(context.deps, mark);
   if (!first.ok) return first;
-  const held = await findHeld(context, first.value, promoted.value, mark?.sequence ?? 0);
+  const held = await findHeld(context, first.value, promoted.value, mark.sequence);
   if (!held.ok) return held;
   const counts = { recovered: 0, inBoth: 0, superseded: 0 };
-  return eachMessage(context, first.value, async (message) => {
-    const known = held.value.get(Number(message.seq));
-    const outcome = known === undefined ? await recover(context, message, promoted.value) : ok(known);
-    if (!outcome.ok) return outcome;
-    counts[outcome.value] += 1;
+  const count = (outcome: keyof typeof counts) => {
+    counts[outcome] += 1;
     tally(context, counts);
+  };
+  return eachBatch(context, first.value, async (messages) => {
+    for (const known of messages.flatMap(({ seq }) => held.value.get(Number(seq)) ?? [])) count(known);
+    const missing = messages.filter(({ seq }) => !held.value.has(Number(seq)));
+    while (missing.length > 0) {
+      const room = await roomFor(context, missing);
+      if (!room.ok) return room;
+      for (const message of missing.splice(0, room.value)) {
+        const outcome = await recover(context, message, promoted.value);
+        if (!outcome.ok) return outcome;
+        count(outcome.value);
+      }
+    }
     return done;
   });
 };
+
+/** How many of these the promoted stream can take now without displacing a message that a consumer needs: at least one. */
+async function roomFor(context: HandoverContext, messages: readonly StoredMessage[]): HandoverAttempt<number> {
+  const additions = messages.map((one) => additionOf({ ...one, headers: recoveredHeaders(context, one) }));
+  const room = await readRoom(context.deps, context.to.key, additions);
+  if (!room.ok) return failedRequest(room.error);
+  return room.value === 0 ? failedRequest(wouldDisplace) : room;
+}
 
 /** The origin's sequences whose messages the promoted stream has already. Each of its messages stands for one at most. */
 async function findHeld(context: HandoverContext, first: number, promoted: SeenStream, shared: number) {
   const sought = new Map<number, Sought[]>();
   const seek = (digest: number, one: Sought) => sought.get(digest)?.push(one) ?? sought.set(digest, [one]);
   let count = 0;
-  const listed = await eachMessage(context, first, (message) => {
-    const { seq, time, digest } = digested(message);
-    seek(digest, { seq, time: headerValue(message, 'Nats-Msg-Id') === null ? time : null, as: 'inBoth' });
-    seek(digestAsDelivered(message.subject, recoveredHeaders(context, message), message.body), {
-      seq,
-      time: null,
-      as: 'recovered',
-    });
-    return Promise.resolve((count += 1) > maxStranded ? err({ kind: 'tooManyStranded' }) : done);
+  const listed = await eachBatch(context, first, (messages) => {
+    for (const message of messages) {
+      const { seq, time, digest } = digested(message);
+      seek(digest, { seq, time: headerValue(message, 'Nats-Msg-Id') === null ? time : null, as: 'inBoth' });
+      const asRecovered = digestAsDelivered(message.subject, recoveredHeaders(context, message), message.body);
+      seek(asRecovered, { seq, time: null, as: 'recovered' });
+    }
+    count += messages.length;
+    return Promise.resolve(count > maxStranded ? err({ kind: 'tooManyStranded' }) : done);
   });
   if (!listed.ok) return listed;
   const held = new Map<number, Sought['as']>();
@@ -105,22 +132,20 @@ async function findHeld(context: HandoverContext, first: number, promoted: SeenS
   return ok(held);
 }
 
-async function eachMessage(
+async function eachBatch(
   context: HandoverContext,
   first: number,
-  take: (message: StoredMessage) => HandoverAttempt,
+  take: (messages: readonly StoredMessage[]) => HandoverAttempt,
 ): HandoverAttempt {
   const { deps, from, record, signal, report } = context;
   for (let next = first; next <= record.lastSeq;) {
     const request = { from: next, upTo: record.lastSeq, filter: '', maxMessages: 500, maxBytes: batchBytes };
     const scan = await scanLeader(deps, from.place, request, signal);
     if (!scan.ok) return failedRequest(scan.error);
-    for (const message of scan.value.messages) {
-      const taken = await take(message);
-      if (!taken.ok) return taken;
-      next = Number(message.seq) + 1;
-      report(next - first, record.lastSeq + 1 - first);
-    }
+    const taken = await take(scan.value.messages);
+    if (!taken.ok) return taken;
+    next = Number(scan.value.messages.at(-1)?.seq ?? record.lastSeq) + 1;
+    report(next - first, record.lastSeq + 1 - first);
     if (!scan.value.more) break;
   }
   return done;
@@ -138,7 +163,7 @@ function recoveredHeaders({ from }: HandoverContext, message: StoredMessage): He
 async function recover(context: HandoverContext, message: StoredMessage, promoted: SeenStream) {
   const { deps, to } = context;
   const { subject, body } = message;
-  if (keepsLatest(promoted)) {
+  if (limitsSubjects(promoted.settings)) {
     const latest = await getMessage(deps, to.place, { last_by_subj: subject });
     if (!latest.ok) return failedRequest(latest.error);
     const isNewer = latest.value !== null && latest.value.time > message.time;
@@ -156,11 +181,38 @@ async function recover(context: HandoverContext, message: StoredMessage, promote
   return ok(stored.value.duplicate ? ('inBoth' as const) : ('recovered' as const));
 }
 
+/** Proves that the old origin has no message that only it holds, beyond those that the plan counted, and that its mirror can be made. */
+export async function proveReplaceable(
+  context: HandoverContext,
+  original: SeenStream,
+  copy: SeenStream,
+): HandoverAttempt {
+  const { deps, from, record } = context;
+  if (record.tally.superseded > 0) return err({ kind: 'superseded' });
+  const mark = failoverMarkIn(copy.settings['metadata']);
+  if (mark === null) return err({ kind: 'streamGone' });
+  const unshared = await firstUnshared(deps, mark);
+  if (!unshared.ok) return unshared;
+  // Servers check the settings before they find that the name is in use.
+  const checked = await from.create(mirrorOfOrigin(context));
+  if (!checked.ok) return checked;
+  const shared = { from: Math.max(original.firstSeq, 1), to: Math.min(unshared.value - 1, original.lastSeq) };
+  const comparison = { ...shared, original, copy, withFollowers: false, skipsOlder: record.mayStrand };
+  return asLack(await compareRange(context, comparison));
+}
+
+/** An earlier version has saved settings that no mirror can have. */
+function mirrorOfOrigin({ record }: HandoverContext): JsonObject {
+  const wanted = settingsIn(record.wanted);
+  return mirrorSettings(wanted, objectIn(wanted['mirror']));
+}
+
 /** A stream cannot become a mirror, so the old origin has been deleted, and is created anew. */
-export const mirrorAgain: Step = async ({ from, to, record }) => {
+export const mirrorAgain: Step = async (context) => {
+  const { from, to } = context;
   const found = await from.find();
   if (!found.ok) return found;
-  const created = found.value === null ? await from.create(settingsIn(record.wanted)) : done;
+  const created = found.value === null ? await from.create(mirrorOfOrigin(context)) : done;
   const mirror = created.ok ? await from.look() : created;
   if (!mirror.ok) return mirror;
   if (mirror.value.settings['mirror'] === undefined) return err({ kind: 'nameTaken' });

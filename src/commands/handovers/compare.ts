@@ -1,16 +1,17 @@
 /** Compares a copy with the stream that it was made from, window by window, so that memory does not grow with its size. */
 import type { ServerName } from '../../domain/base/ids';
+import type { HandoverTrouble } from '../../domain/handovers/handover';
 import type { SeenStream } from '../../domain/handovers/plan';
-import { objectIn } from '../../domain/handovers/settings';
-import { err, ok } from '../../lib/result';
+import { limitsSubjects, objectIn } from '../../domain/handovers/settings';
+import { err, ok, type Result } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import type { ComparedRange, DigestedMessage } from '../verification/reader';
 import { digestWindow } from './read-digests';
 import { done, failedRequest, forEach, type HandoverAttempt, type SiteStream } from './site-stream';
 import { tally, type HandoverContext } from './step';
 
-/** Up to so many sequences are read from the leader sooner than a consumer is created. */
-const fewSequences = 200;
+/** So many sequences show whether two streams have the same history. */
+const sampleSize = 10;
 /** A follower may be a moment behind, and a message may expire a moment apart, so a difference must last. */
 const maxLooks = 5;
 
@@ -19,6 +20,8 @@ export interface CopyComparison extends ComparedRange {
   readonly copy: SeenStream;
   /** Otherwise only the copy's leader is read. A work queue can only be read there. */
   readonly withFollowers: boolean;
+  /** The copy need not have what is older than its first message. */
+  readonly skipsOlder?: boolean;
 }
 
 /** Reads a window of one replica, or of the leader. */
@@ -29,11 +32,14 @@ export async function digestsOf(
   replica?: ServerName,
 ): HandoverAttempt<readonly DigestedMessage[]> {
   const { clock, signal, ms } = stream.patience;
-  const isFew = replica === undefined && range.to - range.from < fewSequences;
   const maxInactivity = Number(objectIn(settings['consumer_limits'])['inactive_threshold'] ?? 0) / 1e6;
   const consumer =
-    settings['retention'] === 'limits' && !isFew
-      ? { server: servers.length > 1 ? (replica ?? servers[0] ?? null) : null, maxInactivity }
+    settings['retention'] === 'limits'
+      ? {
+          server: servers.length > 1 ? (replica ?? servers[0] ?? null) : null,
+          maxInactivity,
+          isOfLeader: replica === undefined,
+        }
       : null;
   const until = clock.now() + ms;
   while (!signal.aborted) {
@@ -72,17 +78,29 @@ function reportProgress({ report }: HandoverContext, { firstSeq, lastSeq }: Seen
 }
 
 /**
- * A stream in memory whose only server has restarted gives out the same sequences again, so what has been compared
- * would no longer say anything about it. Its first message shows whether it is still the same stream.
+ * Compares the rest of a closed original, from `start` on. A deletion makes room only in the original, so the copy's limits
+ * may have removed a message that was compared: one of the first, or any under a limit per subject. Those are compared again.
+ * They also show a stream in memory that has restarted, and given out the same sequences again.
  */
-export function compareFirstAgain(context: HandoverContext, original: SeenStream, copy: SeenStream): HandoverAttempt {
-  if (original.messages === 0) return Promise.resolve(done);
-  const { firstSeq } = original;
-  return compareRange(context, { from: firstSeq, to: firstSeq, original, copy, withFollowers: false });
+export async function compareClosed(
+  context: HandoverContext,
+  original: SeenStream,
+  copy: SeenStream,
+  start: number,
+): HandoverAttempt {
+  if (original.messages === 0) return done;
+  const streams = { original, copy, withFollowers: false };
+  const first = Math.max(original.firstSeq, start);
+  const comparedTo = Math.min(context.record.verifiedTo, original.lastSeq);
+  const doubtedTo = limitsSubjects(copy.settings) ? comparedTo : Math.min(comparedTo, Math.max(first, copy.firstSeq));
+  const again = await compareRange(context, { ...streams, from: first, to: doubtedTo });
+  return again.ok
+    ? compare(context, { ...streams, from: Math.max(first, comparedTo + 1), to: original.lastSeq })
+    : again;
 }
 
 /** `onWindow` gets the first sequence that is not yet proved, and how many messages were equal. */
-async function compareRange(
+export async function compareRange(
   context: HandoverContext,
   comparison: CopyComparison,
   onWindow?: (next: number, equal: number) => void,
@@ -114,8 +132,11 @@ async function compareWindow({ from, to }: HandoverContext, comparison: CopyComp
   const range = { from: comparison.from, to: endOf(comparison, copies) };
   const originals = await digestsOf(from, original, range);
   if (!originals.ok) return originals;
-  const equal = Math.min(...copies.map((one) => equalPrefix(originals.value, one)));
-  const different = originals.value[equal];
+  const later = comparison.skipsOlder ? await to.look() : null;
+  if (later?.ok === false) return later;
+  const sought = later ? originals.value.filter(({ seq }) => seq >= later.value.firstSeq) : originals.value;
+  const equal = Math.min(...copies.map((one) => equalPrefix(sought, one)));
+  const different = sought[equal];
   return ok({
     equal,
     isDifferent: different !== undefined,
@@ -135,18 +156,40 @@ function equalPrefix(originals: readonly DigestedMessage[], copies: readonly Dig
   return missing < 0 ? originals.length : missing;
 }
 
-/** A mirror does not follow deletions and purges, so what was removed from the original meanwhile is removed here. */
-export async function removeExtras({ from, to, record }: HandoverContext): HandoverAttempt {
-  const [original, copy] = [await from.look(), await to.look()];
-  if (!original.ok) return original;
+/** Says of a difference that the stream which takes over lacks that message. A mirror of a person's may keep less by design. */
+export function asLack<Value>(compared: Result<Value, HandoverTrouble>): Result<Value, HandoverTrouble> {
+  return !compared.ok && compared.error.kind === 'differs' ? err({ ...compared.error, kind: 'lacks' }) : compared;
+}
+
+/** A stream that was deleted and created again, or has restarted in memory, has other messages under the same sequences. */
+export async function proveSuccessor(
+  { from, to, record }: HandoverContext,
+  original: SeenStream,
+  successor: SeenStream,
+): HandoverAttempt {
+  if (successor.lastSeq < record.lastSeq) return err({ kind: 'streamGone' });
+  const first = Math.max(original.firstSeq, successor.firstSeq, 1);
+  const range = { from: first, to: Math.min(record.lastSeq, first + sampleSize) };
+  if (range.to < range.from) return done;
+  const originals = await digestsOf(from, original, range);
+  if (!originals.ok) return originals;
+  const copies = await digestsOf(to, successor, range);
+  if (!copies.ok) return copies;
+  const inBoth = originals.value.filter(({ seq }) => copies.value.some((one) => one.seq === seq));
+  return equalPrefix(inBoth, copies.value) === inBoth.length ? done : err({ kind: 'streamGone' });
+}
+
+/** A copy does not follow deletions and purges, so what was removed from the original meanwhile is removed here. */
+export async function removeExtras({ from, to, record }: HandoverContext, original: SeenStream): HandoverAttempt {
+  const copy = await to.look();
   if (!copy.ok) return copy;
-  const purged = await to.purge('>', original.value.firstSeq);
+  const purged = await to.purge('>', original.firstSeq);
   if (!purged.ok) return purged;
-  for (let next = original.value.firstSeq; next <= record.lastSeq;) {
+  for (let next = original.firstSeq; next <= record.lastSeq;) {
     const range = { from: next, to: record.lastSeq };
     const copies = await digestsOf(to, copy.value, range);
     if (!copies.ok) return copies;
-    const originals = await digestsOf(from, original.value, range);
+    const originals = await digestsOf(from, original, range);
     if (!originals.ok) return originals;
     const end = endOf(range, [copies.value, originals.value]);
     const kept = new Set(originals.value.map(({ seq }) => seq));

@@ -1,4 +1,4 @@
-/** The steps that carry durable consumers over: pausing them, placing them on the other stream, and resuming them there. */
+/** The steps that carry consumers over: pausing them, placing them on the other stream, and resuming them there. */
 import type { DurationMs } from '../../domain/base/time';
 import { jsonText } from '../../domain/config/schema/json-text';
 import type { JsonObject } from '../../domain/config/schema/write';
@@ -7,15 +7,16 @@ import {
   floorOfSeen,
   heldSettings,
   heldUntil,
-  isDurable,
+  isCarried,
   isHeld,
   isResettable,
+  lacksFloor,
   startingAt,
   type KeptConsumer,
   type SeenConsumer,
 } from '../../domain/handovers/consumers';
 import { ownSettings, settingsIn, textsIn, without } from '../../domain/handovers/settings';
-import { ok } from '../../lib/result';
+import { err, ok } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import { endsWithInterest, giveFinalSettings } from './final-settings';
 import { repeatSettings } from './repeat-settings';
@@ -28,35 +29,41 @@ const ackTime: DurationMs = 10_000;
 /** Pauses the consumers, lets them finish, and notes their positions. */
 export const pauseConsumers: Step = async (context) => {
   const { clock } = context.deps;
-  const until = clock.now() + (context.record.kind === 'comeBack' ? 0 : ackTime);
+  const until = clock.now() + ackTime;
   for (;;) {
-    const isIdle = await holdConsumers(context);
-    if (!isIdle.ok) return isIdle;
-    if (isIdle.value || clock.now() >= until) return done;
+    const held = await holdConsumers(context);
+    if (!held.ok) return held;
+    if (context.record.kind === 'comeBack') return done;
+    if (held.value.every((one) => isHeld(one) && one.ackPending === 0)) return done;
+    if (clock.now() >= until) return held.value.some(lacksFloor) ? err({ kind: 'noFloor' }) : done;
     await sleep(clock, 100, context.signal);
   }
 };
 
-/** Notes and pauses all durable consumers. Resolves with whether they had been paused, and have nothing outstanding. */
-export async function holdConsumers({ from, record, save, note }: HandoverContext): HandoverAttempt<boolean> {
+/** Notes and pauses the consumers that are carried. Resolves with them as they were before. */
+export async function holdConsumers({
+  from,
+  record,
+  save,
+  note,
+}: HandoverContext): HandoverAttempt<readonly SeenConsumer[]> {
   const listed = await from.consumers();
   if (!listed.ok) return listed;
-  const durables = listed.value.filter(isDurable);
+  const carried = listed.value.filter(isCarried);
   const known = new Map(record.consumers.map((one) => [one.name, one.settings]));
-  const consumers = durables.map((one) => ({
+  const consumers = carried.map((one) => ({
     name: one.name,
     settings: (isHeld(one) ? known.get(one.name) : undefined) ?? settingsBeforeHold(one),
     floor: floorOfSeen(one),
     delivered: one.delivered,
   }));
-  const running = durables.filter((one) => !isHeld(one));
+  const running = carried.filter((one) => !isHeld(one));
   note({ consumers });
   // A pause that a person has set is known only until it is replaced.
   const saved = running.length > 0 ? await save({}) : done;
   if (!saved.ok) return saved;
   const paused = await forEach(running, ({ name }) => from.changeConsumer('PAUSE', name, { pause_until: heldUntil }));
-  if (!paused.ok) return paused;
-  return ok(running.length === 0 && durables.every(({ ackPending }) => ackPending === 0));
+  return paused.ok ? ok(carried) : paused;
 }
 
 function settingsBeforeHold(consumer: SeenConsumer): string {

@@ -1,4 +1,4 @@
-import { closedSubject } from '../../domain/handovers/closed-subject';
+import { closedSubject } from '../../domain/base/closed-subject';
 import { isMadeBy, takesWrites } from '../../domain/handovers/settings';
 import { err, ok } from '../../lib/result';
 import { namesReply } from '../../wire/ops/handover';

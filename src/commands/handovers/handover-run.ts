@@ -3,20 +3,22 @@ import type { AuditedOperation } from '../../domain/actions/audit/operation';
 import type { DurationMs } from '../../domain/base/time';
 import { controlsOf, currentLeg, holdsApplications, isBeforeSwitch } from '../../domain/handovers/course';
 import type { Handover, HandoverControl, HandoverStep, HandoverTrouble } from '../../domain/handovers/handover';
-import { shownOf, type HandoverRecord } from '../../domain/handovers/record';
+import { keepsWaiting, mustReopen, shownOf, type HandoverRecord } from '../../domain/handovers/record';
 import { invariant } from '../../lib/invariant';
 import { err } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
 import { openEntry, type OpenEntry } from '../audit/operation-entry';
 import { actingFor } from '../audited';
 import type { PipelineDeps } from '../deps';
 import { mirrorAgain, recoverMessages } from './come-back-steps';
 import { pauseConsumers, placeConsumers, resumeConsumers } from './consumer-steps';
+import { deleteOriginal, keepOriginal } from './last-steps';
 import type { HandoverSite } from './site';
-import { done, SiteStream, type HandoverAttempt } from './site-stream';
+import { done, isPassing, SiteStream, type HandoverAttempt } from './site-stream';
 import { copyBySnapshot } from './snapshot-step';
 import type { Step, HandoverContext } from './step';
-import { closeOriginal, copyByMirror, deleteOriginal, detachMirror, openCopy, verifyCopy } from './stream-steps';
-import { reopen, takeBack } from './take-back';
+import { closeOriginal, copyByMirror, detachMirror, openCopy, verifyCopy } from './stream-steps';
+import { awaitReplicas, reopen, takeBack } from './take-back';
 
 export interface HandoverHost {
   readonly deps: PipelineDeps;
@@ -39,6 +41,7 @@ const steps: Readonly<Record<HandoverStep['name'], Step>> = {
   resume: resumeConsumers,
   recover: recoverMessages,
   delete: deleteOriginal,
+  keep: keepOriginal,
   mirrorAgain,
 };
 
@@ -51,11 +54,19 @@ export function auditedOf({ kind, stream, legs }: Pick<Handover, 'kind' | 'strea
 /** It outlasts an election, a reconnect and the restart of a server (ms). */
 const patience: DurationMs = 30_000;
 
+/** How soon a stopped handover that keeps applications waiting tries again (ms). */
+const retryPeriod: DurationMs = 3000;
+
 /** Takes one handover through its steps. */
 export class HandoverRun {
   #record: HandoverRecord;
   #progress: Handover['progress'] = null;
   #step = new AbortController();
+  /** Ends the attempts that a stopped handover makes by itself. */
+  #retries = new AbortController();
+  /** What it was doing when it stopped. */
+  #goesOnAs: Handover['state'] = 'running';
+  #work: Promise<void> = Promise.resolve();
   #isStopped = false;
 
   constructor(
@@ -90,11 +101,18 @@ export class HandoverRun {
     if (state === 'takingBack' || (state === 'running' && holdsApplications(this.#record)))
       this.#drive(this.#openEntry(person));
     else if (state === 'running') this.#note({ state: 'interrupted' });
+    else this.#drive(null);
   }
 
   /** `false`: it does not allow this now. */
   async control(control: HandoverControl, person: string): Promise<boolean> {
     if (!controlsOf(this.#record).includes(control)) return false;
+    if (this.#record.state !== 'running') {
+      this.#retries.abort();
+      await this.#work;
+      // Another person may have been quicker.
+      if (!controlsOf(this.#record).includes(control)) return false;
+    }
     const isRunning = this.#record.state === 'running';
     const states = { resume: 'running', takeBack: 'takingBack', abandon: 'abandoned' } as const;
     this.#note({ state: states[control], trouble: null });
@@ -108,24 +126,35 @@ export class HandoverRun {
   stop(): void {
     this.#isStopped = true;
     this.#step.abort();
+    this.#retries.abort();
   }
 
-  #drive(entry: OpenEntry): void {
-    const crash = (error: unknown) => {
+  /** `first`: the audit entry of the steps that are due now. */
+  #drive(first: OpenEntry | null): void {
+    this.#retries = new AbortController();
+    const { signal } = this.#retries;
+    const work = async () => {
+      if (first !== null) await this.#takeAudited(first);
+      while (await this.#retry(signal)) {
+        this.#note({ state: this.#goesOnAs, trouble: null });
+        await this.#takeAudited(this.#openEntry(this.#record.person));
+      }
+    };
+    this.#work = work().catch(this.host.onError);
+  }
+
+  async #takeAudited(entry: OpenEntry): Promise<void> {
+    await this.#takeSteps().catch((error: unknown) => {
       this.host.onError(error);
       return this.#save({ state: 'stopped', trouble: { kind: 'request', failure: { kind: 'unreadable' } } });
-    };
-    void this.#takeSteps()
-      .catch(crash)
-      .then(() => entry.end(this.#ending()));
+    });
+    void entry.end(this.#ending());
   }
 
   async #takeSteps(): Promise<void> {
     while (this.#isActive()) {
       const { state, step } = this.#record;
-      const name = this.#record.steps[step]?.name;
-      invariant(name !== undefined, 'an unfinished handover has a next step');
-      const outcome = await this.#take(state === 'takingBack' ? takeBack : steps[name]);
+      const outcome = await this.#take(state === 'takingBack' ? takeBack : this.#nextStep());
       if (this.#isStopped) return;
       // A person has asked to take it back, which has cut this step short.
       if (state === 'running' && this.#record.state === 'takingBack') continue;
@@ -142,18 +171,48 @@ export class HandoverRun {
 
   /** Before the switch, applications need not wait for a person. */
   async #halt(trouble: HandoverTrouble): Promise<void> {
+    this.#goesOnAs = trouble.kind === 'switched' ? 'running' : this.#record.state;
     const record = { ...this.#record, state: 'stopped' } as const;
     if (this.#record.state === 'running' && holdsApplications(record) && isBeforeSwitch(record))
       await this.#take(reopen);
     if (!this.#isStopped) await this.#save({ state: 'stopped', trouble });
   }
 
-  async #take(step: Step): HandoverAttempt {
-    this.#step = new AbortController();
+  /** Tries to serve the applications that wait for a stopped handover. Resolves with whether it can go on. */
+  async #retry(signal: AbortSignal): Promise<boolean> {
+    while (keepsWaiting(this.#record)) {
+      await sleep(this.host.deps.clock, retryPeriod, signal);
+      const canGoOn = !signal.aborted && (await this.#tryAgain(signal));
+      if (signal.aborted) return false;
+      if (canGoOn) return true;
+    }
+    return false;
+  }
+
+  async #tryAgain(signal: AbortSignal): Promise<boolean> {
+    const { trouble } = this.#record;
+    let step = isBeforeSwitch(this.#record) ? awaitReplicas : this.#nextStep();
+    if (mustReopen(this.#record)) {
+      const reopened = await this.#take(reopen, signal);
+      if (reopened.ok) await this.#save({});
+      if (reopened.ok || reopened.error.kind !== 'switched') return false;
+      step = this.#nextStep();
+    }
+    // A second copy refuses publishers again, so it is not repeated for a cause that lasts.
+    if (step === awaitReplicas && trouble !== null && !isPassing(trouble)) return false;
+    return (await this.#save({})).ok && (await this.#take(step, signal)).ok;
+  }
+
+  #nextStep(): Step {
+    const name = this.#record.steps[this.#record.step]?.name;
+    invariant(name !== undefined, 'an unfinished handover has a next step');
+    return steps[name];
+  }
+
+  async #take(step: Step, signal = (this.#step = new AbortController()).signal): HandoverAttempt {
     const { deps, siteOf, onChange } = this.host;
     const leg = this.#record.legs[currentLeg(this.#record)];
     invariant(leg !== undefined, 'each step has a leg');
-    const { signal } = this.#step;
     const waiting = { clock: deps.clock, signal, ms: patience };
     const current = () => this.#record;
     const context: HandoverContext = {

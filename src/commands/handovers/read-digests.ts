@@ -1,19 +1,27 @@
-import type { ServerName, StreamAddress } from '../../domain/base/ids';
+import { streamKey, type ServerName, type StreamAddress } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import type { HeaderLines } from '../../domain/publishing/publish';
 import { err, ok } from '../../lib/result';
 import type { StoredMessage } from '../../wire/ops/stored-message';
 import type { PipelineDeps } from '../deps';
+import { mayCloseLink } from '../messages/request-message';
 import { batchBytes, scanLeader } from '../messages/scan-forward';
 import { consumerReader } from '../verification/consumer-reader';
-import { digestOf } from '../verification/digest';
+import { digestOfDelivered } from '../verification/digest';
 import { hindranceOf, type ComparedRange, type DigestedMessage, type Tried } from '../verification/reader';
 
 export interface DigestRequest extends ComparedRange {
   readonly place: StreamAddress;
   /** `null`: from the leader, one request for each message, which consumes nothing from a queue. */
-  readonly consumer: { readonly server: ServerName | null; readonly maxInactivity: DurationMs } | null;
+  readonly consumer: {
+    readonly server: ServerName | null;
+    readonly maxInactivity: DurationMs;
+    readonly isOfLeader: boolean;
+  } | null;
 }
+
+/** Up to so many sequences are read from the leader sooner than a consumer is created. */
+const fewSequences = 200;
 
 /** The most digests that one request returns. It bounds the memory of a comparison. */
 export const digestWindow = 50_000;
@@ -25,7 +33,9 @@ export async function readDigests(deps: PipelineDeps, request: DigestRequest): T
   const all: DigestedMessage[] = [];
   const take = (batch: readonly DigestedMessage[]) =>
     all.push(...batch.slice(0, digestWindow - all.length)) < digestWindow;
-  if (consumer !== null) {
+  const isFew = consumer?.isOfLeader === true && to - request.from < fewSequences;
+  const asksLeader = isFew && !(await mayCloseLink(deps, streamKey(place.domain, place.account, place.name)));
+  if (consumer !== null && !asksLeader) {
     const read = consumerReader({ deps, place, signal }, consumer.maxInactivity);
     const outcome = await read(consumer.server, request, (batch) => Promise.resolve(take(batch)));
     // A stream that is at its limit of consumers can still be read from its leader.
@@ -53,7 +63,7 @@ export function digested({ seq, time, subject, headers, body }: StoredMessage): 
 export function digestAsDelivered(subject: string, headers: HeaderLines, body: Uint8Array): number {
   const names = [...new Set(headers.map(([name]) => name))];
   const grouped = names.flatMap((name) =>
-    headers.filter(([one]) => one === name).map(([, value]) => [name, value.trim()]),
+    headers.filter(([one]) => one === name).map(([, value]) => [name, value.trim()] as const),
   );
-  return digestOf(subject, grouped.join('\n'), body);
+  return digestOfDelivered(subject, grouped, body);
 }

@@ -6,7 +6,7 @@ import type { DurationMs } from '../../domain/base/time';
 import { isStopped, type CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
 import { failoverMarkIn } from '../../domain/cluster/model/failover-mark';
 import { jsonText } from '../../domain/config/schema/json-text';
-import { isDurable, floorOfSeen } from '../../domain/handovers/consumers';
+import { firstNeeded, floorOfSeen, isCarried, lacksFloor } from '../../domain/handovers/consumers';
 import type {
   ComeBackChoices,
   ConversionChoices,
@@ -15,7 +15,7 @@ import type {
   StreamInCluster,
 } from '../../domain/handovers/handover';
 import type { OriginNote } from '../../domain/handovers/origin-note';
-import { isSince, refusedPlan, type OrderedPlan } from '../../domain/handovers/plan';
+import { isSince, refusedPlan, type OrderedPlan, type SeenStream } from '../../domain/handovers/plan';
 import { planComeBack } from '../../domain/handovers/plan-come-back';
 import { legsOf, planConversion, staysInAccount } from '../../domain/handovers/plan-conversion';
 import { planFailover, subjectsOf, type KnownOrigin } from '../../domain/handovers/plan-failover';
@@ -25,6 +25,7 @@ import { accountInfoReply } from '../../wire/account-usage';
 import { namesReply } from '../../wire/ops/handover';
 import type { PipelineDeps } from '../deps';
 import { getMessage } from '../messages/message';
+import { mayCloseLink } from '../messages/request-message';
 import { firstUnshared } from './come-back-steps';
 import type { HandoverSite } from './site';
 import { failedRequest, SiteStream, type HandoverAttempt } from './site-stream';
@@ -68,7 +69,7 @@ async function readConversion(host: PlanHost, choices: ConversionChoices): Hando
   const settled = await from.settled();
   const stream = !settled.ok && settled.error.kind === 'replicasBehind' ? await from.look() : settled;
   if (!stream.ok) return stream;
-  const { settings, lastSeq, messages } = stream.value;
+  const { settings } = stream.value;
   const [first] = legsOf(choices);
   const copy = streamAt(host, first?.to ?? choices.to);
   const [consumers, namesake, listeners, quota, last] = await Promise.all([
@@ -76,18 +77,18 @@ async function readConversion(host: PlanHost, choices: ConversionChoices): Hando
     copy.find(),
     listenersOf(to, staysInAccount(choices) ? [] : textsIn(settings['subjects'])),
     quotaOf(to, choices),
-    messages > 0 ? getMessage(host.deps, from.place, { seq: lastSeq }) : null,
+    isLastDeleted(host.deps, from, stream.value),
   ]);
   if (!consumers.ok) return consumers;
   if (!namesake.ok) return namesake;
   if (!listeners.ok) return listeners;
   if (!quota.ok) return quota;
-  if (last?.ok === false) return failedRequest(last.error);
+  if (!last.ok) return last;
   return ok(
     planConversion(choices, {
       stream: stream.value,
       consumers: consumers.value,
-      isLastDeleted: last?.value === null,
+      isLastDeleted: last.value,
       here: await from.site.facts(from.place),
       there: await to.site.facts(to.place),
       quota: quota.value,
@@ -97,6 +98,18 @@ async function readConversion(host: PlanHost, choices: ConversionChoices): Hando
       clients: await host.clientsOf(from.place.account),
     }),
   );
+}
+
+/** Where reading the last message could close a leaf node's link, any gap counts, because a snapshot is right in either case. */
+async function isLastDeleted(
+  deps: PipelineDeps,
+  stream: SiteStream,
+  { messages, firstSeq, lastSeq }: SeenStream,
+): HandoverAttempt<boolean> {
+  if (messages === 0 || messages === lastSeq + 1 - firstSeq) return ok(false);
+  if (await mayCloseLink(deps, stream.key)) return ok(true);
+  const last = await getMessage(deps, stream.place, { seq: lastSeq });
+  return last.ok ? ok(last.value === null) : failedRequest(last.error);
 }
 
 /** The streams in the same account and domain that listen on any of these subjects. */
@@ -127,15 +140,16 @@ async function readFailover(host: PlanHost, choices: FailoverChoices): HandoverA
   const link = host.linksOf(stream.key).find((one) => one.stream === stream.key);
   const note = host.noteOf(stream.key);
   const key = link?.upstream ?? note?.origin;
+  // The mirror is read first. What a limit has removed from it by then has been removed from the origin too.
+  const mirror = await stream.look();
+  if (!mirror.ok) return mirror;
   const reached = key === undefined || link?.outOfView === 'upstream' ? null : await reachOrigin(own(host, key));
   const remembered = note && { ...note, stream: note.origin, settings: settingsIn(note.settings) };
   const origin = reached ?? remembered ?? null;
-  const [mirror, consumers, listeners] = await Promise.all([
-    stream.look(),
+  const [consumers, listeners] = await Promise.all([
     stream.consumers(),
     listenersOf(stream, subjectsOf(choices, origin)),
   ]);
-  if (!mirror.ok) return mirror;
   if (!consumers.ok) return consumers;
   if (!listeners.ok) return listeners;
   const nameThere = origin && streamPlace(origin.stream);
@@ -157,16 +171,19 @@ async function reachOrigin(origin: SiteStream): Promise<KnownOrigin | null> {
   const seen = await origin.look();
   const consumers = seen.ok ? await origin.consumers() : seen;
   if (!seen.ok || !consumers.ok || !isSince(await origin.site.facts(origin.place), 11)) return null;
+  const carried = consumers.value.filter(isCarried);
   return {
     stream: origin.key,
     settings: seen.value.settings,
     lastSeq: seen.value.lastSeq,
-    consumers: consumers.value.filter(isDurable).map((one) => ({
+    consumers: carried.map((one) => ({
       name: one.name,
       settings: jsonText(one.settings),
       floor: floorOfSeen(one),
       delivered: one.delivered,
     })),
+    firstNeeded: Math.max(seen.value.firstSeq, firstNeeded(carried, seen.value.lastSeq), 1),
+    withoutFloor: carried.filter(lacksFloor).map(({ name }) => name),
     seenAt: null,
   };
 }
@@ -181,23 +198,25 @@ async function readComeBack(host: PlanHost, choices: ComeBackChoices): HandoverA
   const origin = await old.find();
   if (!origin.ok) return origin;
   if (origin.value === null || origin.value.settings['mirror'] !== undefined) return ok(refusedPlan('originGone'));
-  if (!isSince(await old.site.facts(old.place), 11)) return ok(refusedPlan('tooOld'));
-  const [first, theirs, ours] = await Promise.all([
-    firstUnshared(host.deps, mark),
-    old.consumers(),
-    stream.consumers(),
-  ]);
+  const streams = { mark, promoted: promoted.value, origin: origin.value };
+  const canPause = isSince(await old.site.facts(old.place), 11);
+  const first = await firstUnshared(host.deps, mark);
+  if (choices.until === 'close') {
+    // Closing is urgent, so nothing else may stand in its way. The sequence only narrows a figure of the plan.
+    const facts = { ...streams, canPause, firstUnshared: first.ok ? first.value : 0, ownConsumers: [], copies: [] };
+    return ok(planComeBack(choices, facts));
+  }
+  const [theirs, ours] = await Promise.all([old.consumers(), stream.consumers()]);
   if (!first.ok) return first;
   if (!theirs.ok) return theirs;
   if (!ours.ok) return ours;
   const ownConsumers = theirs.value.filter(
-    (one) => isDurable(one) && !ours.value.some(({ name }) => name === one.name),
+    (one) => isCarried(one) && !ours.value.some(({ name }) => name === one.name),
   );
   return ok(
     planComeBack(choices, {
-      mark,
-      promoted: promoted.value,
-      origin: origin.value,
+      ...streams,
+      canPause,
       firstUnshared: first.value,
       ownConsumers: ownConsumers.map(({ name }) => name),
       copies: copiesOf(host, mark.origin).filter((name) => name !== stream.place.name),

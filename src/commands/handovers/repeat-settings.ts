@@ -8,7 +8,7 @@ import type { SeenStream } from '../../domain/handovers/plan';
 import { finalSettings, isMadeBy, openedSettings, ownSettings, settingsIn } from '../../domain/handovers/settings';
 import { endsWithInterest } from './final-settings';
 import { done, type HandoverAttempt } from './site-stream';
-import { isByMirror, isLastLeg, plannedMirror, settingsOfLeg, type HandoverContext } from './step';
+import { isByMirror, plannedMirror, settingsOfLeg, type HandoverContext } from './step';
 
 /** Sends a promoted mirror its own settings, because a person may have edited it while the run was stopped. */
 export async function repeatSettings({ to, record }: HandoverContext): HandoverAttempt {
@@ -17,7 +17,7 @@ export async function repeatSettings({ to, record }: HandoverContext): HandoverA
   if (!found.ok) return found;
   const planned = settingsOfLeg(record).to;
   const opened = openedSettings(found.value ?? planned, planned);
-  const isFinalDue = isLastLeg(record) && hasReached(record, 'delete') && !endsWithInterest(record);
+  const isFinalDue = hasReached(record, 'keep') && !endsWithInterest(record);
   const lacksFinal = isFinalDue && isMadeBy(record.id, opened);
   return to.update(lacksFinal ? finalSettings(opened, settingsIn(record.wanted)) : opened);
 }

@@ -46,6 +46,12 @@ function mayPass(failure: AccountQueryFailure): boolean {
   return passing.includes(failure.kind) || isRefusal(failure, 'unavailable') || isRefusal(failure, 'streamOffline');
 }
 
+/** Whether the cause may pass without a person: a cut link, a full state disk, or a server that is away. */
+export function isPassing(trouble: HandoverTrouble): boolean {
+  if (trouble.kind === 'request') return mayPass(trouble.failure);
+  return ['notSaved', 'replicasBehind', 'consumersSilent', 'unread'].includes(trouble.kind);
+}
+
 function isRefused(trouble: HandoverTrouble, ...codes: readonly (keyof typeof errorCodes)[]): boolean {
   return trouble.kind === 'request' && codes.some((code) => isRefusal(trouble.failure, code));
 }

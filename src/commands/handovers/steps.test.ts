@@ -1,42 +1,30 @@
 /** Single steps of a handover from `OLD` to `NEW`. A person can edit a stream while its run is stopped, and no step may undo that. */
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
-import { localMs, serverMs } from '../../domain/base/time';
+import { localMs } from '../../domain/base/time';
 import type { JsonObject } from '../../domain/config/schema/write';
 import { conversionSteps, failoverSteps } from '../../domain/handovers/course';
 import type { HandoverStep } from '../../domain/handovers/handover';
 import type { HandoverRecord } from '../../domain/handovers/record';
 import { closedSettings, mirrorSettings, provisionalSettings } from '../../domain/handovers/settings';
 import { err, ok } from '../../lib/result';
-import { respond, type ScriptedStreams } from '../../testing/handovers/scripted-streams';
+import { scriptedSite, type ScriptedStreams } from '../../testing/handovers/scripted-streams';
 import { mirrorAgain } from './come-back-steps';
 import { placeConsumers, resumeConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
-import type { HandoverSite } from './site';
+import { deleteOriginal, keepOriginal } from './last-steps';
 import { SiteStream } from './site-stream';
 import type { HandoverContext, Step } from './step';
-import { copyByMirror, deleteOriginal, detachMirror, openCopy, verifyCopy } from './stream-steps';
+import { copyByMirror, detachMirror, openCopy, verifyCopy } from './stream-steps';
 import { reopen } from './take-back';
 
-type Planned = Record<'old' | 'wanted', JsonObject> & Partial<Pick<HandoverRecord, 'kind' | 'steps' | 'verifiedTo'>>;
+type Planned = Record<'old' | 'wanted', JsonObject> &
+  Partial<Pick<HandoverRecord, 'kind' | 'steps' | 'verifiedTo' | 'lastSeq'>>;
 
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 
 function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, world: ScriptedStreams) {
-  const site = {
-    request(_api, request) {
-      const reply = respond(world, request);
-      return Promise.resolve(
-        reply ? ok(new TextEncoder().encode(JSON.stringify(reply))) : err({ kind: 'outcomeUnknown' }),
-      );
-    },
-    publish: () => Promise.resolve(err({ kind: 'silent' })),
-    shortReplicas: () => Promise.resolve([]),
-    digests({ place, from, to }) {
-      const held = world.messages?.[place.name]?.filter((seq) => seq >= from && seq <= to) ?? [];
-      return Promise.resolve(ok(held.map((seq) => ({ seq, time: serverMs(seq), bytes: 1, digest: seq }))));
-    },
-  } as Pick<HandoverSite, 'request' | 'publish' | 'shortReplicas' | 'digests'> as HandoverSite;
+  const site = scriptedSite(world);
   let now = 0;
   const clock = {
     now: () => localMs(now),
@@ -48,7 +36,7 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
   };
   const { signal } = new AbortController();
   const patience = { clock, signal, ms: 1000 };
-  const { kind = 'convert', steps = conversionSteps('mirror', 1), verifiedTo = 0 } = planned;
+  const { kind = 'convert', steps = conversionSteps('mirror', 1), verifiedTo = 0, lastSeq = 0 } = planned;
   const record = {
     id: 'run',
     kind,
@@ -58,7 +46,7 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
     old: JSON.stringify(planned.old),
     wanted: JSON.stringify(planned.wanted),
     verifiedTo,
-    lastSeq: 0,
+    lastSeq,
     closedAt: null,
     consumers: [],
     untouched: [],
@@ -66,7 +54,7 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
   };
   const [from, to] = ['OLD', 'NEW'].map((stream) => new SiteStream(site, keyOf(stream), patience));
   const ignore = () => undefined;
-  const save = () => Promise.resolve(ok(null));
+  const save = (change: object) => (Object.assign(record, change), Promise.resolve(ok(null)));
   const context = { deps: { clock }, signal, record, from, to, note: ignore, report: ignore, save };
   return step(context as unknown as HandoverContext);
 }
@@ -94,9 +82,9 @@ describe('an edit of the stream that takes over', () => {
     { name: 'place', step: placeConsumers, before: provisional, after: provisional },
     { name: 'place', step: placeConsumers, before: mirror, after: provisional },
     { name: 'resume', step: resumeConsumers, before: provisional, after: provisional },
-    { name: 'delete', step: deleteOriginal, before: provisional, after: { ...wanted, deny_delete: false } },
-    { name: 'delete', step: deleteOriginal, before: wanted, after: wanted },
-    { name: 'delete', step: deleteOriginal, before: mirror, after: { ...wanted, deny_delete: false } },
+    { name: 'keep', step: keepOriginal, before: provisional, after: { ...wanted, deny_delete: false } },
+    { name: 'keep', step: keepOriginal, before: wanted, after: wanted },
+    { name: 'keep', step: keepOriginal, before: mirror, after: { ...wanted, deny_delete: false } },
   ] as const)('outlasts the step $name (%#)', async ({ name, step, before, after }) => {
     const streams = await take(step, name, { OLD: closedOld, NEW: { ...before, ...edit } });
     expect(streams['NEW']).toEqual({ ...after, ...edit });
@@ -147,6 +135,35 @@ describe('a copy that an earlier attempt has compared', () => {
   });
 });
 
+describe('a successor that was deleted and created again', () => {
+  const all = [1, 2, 3];
+  const gone = err({ kind: 'streamGone' });
+  const recreated = (settings: JsonObject) => ({
+    streams: { OLD: closedOld, NEW: settings },
+    messages: { OLD: all, NEW: [...all, 4] },
+    rewritten: ['NEW'],
+  });
+
+  it.for([provisional, { ...old, name: 'NEW' }])('is no reason to delete the original (%#)', async (settings) => {
+    const world = recreated(settings);
+    const record = { old, wanted, lastSeq: 3, steps: conversionSteps('mirror', 2) };
+    expect(await scriptedStep(deleteOriginal, 'delete', record, world)).toEqual(gone);
+    expect(world.streams.OLD).toEqual(closedOld);
+  });
+
+  it('does not end the conversion as done', async () => {
+    expect(await scriptedStep(keepOriginal, 'keep', { old, wanted, lastSeq: 3 }, recreated(wanted))).toEqual(gone);
+  });
+});
+
+it('removes from a snapshot what has been removed from the closed original since', async () => {
+  const restored = closedSettings(provisional, 'run');
+  const world = { streams: { OLD: closedOld, NEW: restored }, messages: { OLD: [3, 5], NEW: [1, 2, 3, 4, 5] } };
+  const record = { old, wanted, lastSeq: 5, steps: conversionSteps('snapshot', 1) };
+  expect(await scriptedStep(openCopy, 'open', record, world)).toEqual(ok(null));
+  expect(world.messages.NEW).toEqual([3, 5]);
+});
+
 // A server that does not run its replica says that the stream is not found, and can respond before all others.
 describe('after a crash', () => {
   const replicated = { ...old, name: 'NEW', num_replicas: 2 };
@@ -169,7 +186,7 @@ describe('after a crash', () => {
 
   it('does not take the old stream for deleted', async () => {
     const world = { streams: { OLD: closedOld, NEW: promoted }, unstarted: ['OLD'] };
-    expect(await scriptedStep(deleteOriginal, 'delete', record, world)).toEqual(silent);
+    expect(await scriptedStep(keepOriginal, 'keep', record, world)).toEqual(silent);
   });
 
   it('does not say that a stream no longer exists, unless it is so', async () => {

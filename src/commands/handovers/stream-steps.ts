@@ -2,9 +2,10 @@
 import { serverMs } from '../../domain/base/time';
 import { jsonText } from '../../domain/config/schema/json-text';
 import type { JsonObject } from '../../domain/config/schema/write';
+import { firstNeeded } from '../../domain/handovers/consumers';
 import { currentLeg } from '../../domain/handovers/course';
 import type { SeenStream } from '../../domain/handovers/plan';
-import { freshLeg, type HandoverRecord } from '../../domain/handovers/record';
+import type { HandoverRecord } from '../../domain/handovers/record';
 import {
   closedSettings,
   isMadeBy,
@@ -18,23 +19,13 @@ import { err } from '../../lib/result';
 import { streamReply } from '../../wire/ops/change';
 import { settingsReply } from '../../wire/ops/handover';
 import { getMessage } from '../messages/message';
-import { closeStream } from './close-stream';
-import { compare, compareAgain, compareFirstAgain, removeExtras } from './compare';
-import { holdConsumers, reserveConsumers } from './consumer-steps';
+import { closeStream, stillClosed } from './close-stream';
+import { asLack, compare, compareAgain, compareClosed, removeExtras } from './compare';
+import { reserveConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
-import { endsWithInterest, giveFinalSettings } from './final-settings';
-import { findCopy, startReplicas, wholeSuccessor } from './repeat-settings';
+import { findCopy, startReplicas } from './repeat-settings';
 import { done, type HandoverAttempt } from './site-stream';
-import {
-  closingToken,
-  isByMirror,
-  isLastLeg,
-  plannedMirror,
-  settingsOfLeg,
-  tally,
-  type Step,
-  type HandoverContext,
-} from './step';
+import { closingToken, isByMirror, plannedMirror, settingsOfLeg, tally, type Step, type HandoverContext } from './step';
 
 /** A stream is closed once this few messages are left to compare, or after so many rounds that did not get there. */
 const smallTail = 200;
@@ -67,7 +58,7 @@ async function createMirror(context: HandoverContext): HandoverAttempt<SeenStrea
 
 /** Waits until the copy has the last sequence that the original had. */
 async function caughtUp(
-  { deps, from, to, report }: HandoverContext,
+  { deps, from, to, record, report }: HandoverContext,
   { firstSeq, lastSeq }: SeenStream,
 ): HandoverAttempt<SeenStream> {
   const progressOf = (copy: SeenStream) => {
@@ -77,7 +68,9 @@ async function caughtUp(
   const copy = await to.until((seen) => seen.lastSeq >= lastSeq, { kind: 'stalled' }, progressOf);
   if (copy.ok || copy.error.kind !== 'stalled') return copy;
   const last = await getMessage(deps, from.place, { seq: lastSeq });
-  return last.ok && last.value === null ? err({ kind: 'lastDeleted' }) : copy;
+  if (!last.ok || last.value !== null) return copy;
+  // A promoted mirror need not continue the origin's sequences, but a converted stream must.
+  return record.kind === 'failOver' ? to.look() : err({ kind: 'lastDeleted' });
 }
 
 /** Compares what has been stored since the last comparison. */
@@ -113,8 +106,34 @@ export const verifyCopy: Step = async (context) => {
 
 /** Stops the writes to the stream that gives. A mirror of it is then brought level. */
 export const closeOriginal: Step = async (context) => {
+  const { record } = context;
+  if (record.kind === 'failOver' && !record.mayStrand) return closeOrigin(context);
+  const closed = await close(context, isByMirror(record));
+  if (!closed.ok) return closed;
+  if (!isByMirror(record)) return done;
+  const copy = await caughtUp(context, closed.value);
+  return copy.ok ? compareClosed(context, closed.value, copy.value, 1) : copy;
+};
+
+/** A failover that is to lose nothing proves that the mirror has each message which a consumer has still to process. */
+async function closeOrigin(context: HandoverContext): HandoverAttempt {
+  const origin = await context.from.look();
+  if (!origin.ok) return origin;
+  const consumers = await context.from.consumers();
+  if (!consumers.ok) return consumers;
+  const start = firstNeeded(consumers.value, origin.value.lastSeq);
+  context.note({ verifiedTo: start - 1 });
+  const closed = asLack(await close(context, true));
+  if (!closed.ok) return closed;
+  const mirror = await caughtUp(context, closed.value);
+  if (!mirror.ok) return mirror;
+  if (hasStartedAgain(closed.value, mirror.value)) return err({ kind: 'differs', sequence: closed.value.firstSeq });
+  return asLack(await compareClosed(context, closed.value, mirror.value, start));
+}
+
+/** `isMirrored`: most of what is left to compare is compared first, while publishers still write. */
+async function close(context: HandoverContext, isMirrored: boolean): HandoverAttempt<SeenStream> {
   const { deps, from, record } = context;
-  const isMirrored = isByMirror(record);
   let original = await from.look();
   for (let round = 0; isMirrored && round < maxRounds && original.ok; round += 1) {
     if (original.value.lastSeq - context.record.verifiedTo < smallTail) break;
@@ -124,21 +143,11 @@ export const closeOriginal: Step = async (context) => {
   if (!original.ok) return original;
   if (isEdited(record, original.value.settings)) return err({ kind: 'edited' });
   const saved = await context.save({ closedAt: record.closedAt ?? deps.clock.now() });
-  const closed = saved.ok ? await closeStream(from, original.value, closingToken(record, 'from')) : saved;
-  if (!closed.ok) return closed;
-  context.note({ lastSeq: closed.value.lastSeq });
-  if (record.kind === 'failOver' && !record.mayStrand) {
-    const mirror = await caughtUp(context, closed.value);
-    if (!mirror.ok) return mirror.error.kind === 'lastDeleted' ? done : mirror;
-    const { firstSeq: sequence } = closed.value;
-    return hasStartedAgain(closed.value, mirror.value) ? err({ kind: 'differs', sequence }) : done;
-  }
-  if (!isMirrored) return done;
-  const copy = await compareRest(context, closed.value, false);
-  if (!copy.ok) return copy;
-  context.note({ hasExtras: copy.value.messages !== closed.value.messages });
-  return compareFirstAgain(context, closed.value, copy.value);
-};
+  if (!saved.ok) return saved;
+  const closed = await closeStream(from, original.value, closingToken(record, 'from'));
+  if (closed.ok) context.note({ lastSeq: closed.value.lastSeq });
+  return closed;
+}
 
 /** Whether somebody has changed the stream since the plan. The copy would not have that change. */
 function isEdited(record: HandoverRecord, current: JsonObject): boolean {
@@ -174,7 +183,7 @@ export const openCopy: Step = async (context) => {
   const [copy, isFailover] = [await to.look(), record.kind === 'failOver'];
   if (!copy.ok) return copy;
   if (!takesWrites(copy.value.settings)) {
-    const unchanged = isFailover ? done : await stillClosed(context);
+    const unchanged = isFailover ? done : await noteExtras(context, copy.value);
     if (!unchanged.ok) return unchanged;
     const mark = { origin: from.key, sequence: record.lastSeq, time: copy.value.lastTime ?? serverMs(0) };
     const settings = openedSettings(copy.value.settings, settingsOfLeg(record).to);
@@ -185,33 +194,15 @@ export const openCopy: Step = async (context) => {
     tally(context, { pauses: [...record.tally.pauses, deps.clock.now() - record.closedAt] });
     context.note({ closedAt: null });
   }
-  return record.hasExtras ? removeExtras(context) : done;
+  if (!context.record.hasExtras) return done;
+  const original = await stillClosed(context);
+  return original.ok ? removeExtras(context, original.value) : original;
 };
 
-async function stillClosed({ from, record }: HandoverContext): HandoverAttempt {
-  const original = await from.look();
+/** The copy has each of the original's messages, so it has more only if some were removed from the original since. */
+async function noteExtras(context: HandoverContext, copy: SeenStream): HandoverAttempt {
+  const original = await stillClosed(context);
   if (!original.ok) return original;
-  const { settings, lastSeq } = original.value;
-  return takesWrites(settings) || lastSeq !== record.lastSeq ? err({ kind: 'writtenAgain' }) : done;
+  const hasExtras = copy.messages !== original.value.messages;
+  return hasExtras ? context.save({ hasExtras }) : done;
 }
-
-/** The old data goes last, and only if it has not changed since it was compared and the other stream is whole. */
-export const deleteOriginal: Step = async (context) => {
-  const { from, record } = context;
-  const original = await from.find();
-  if (!original.ok) return original;
-  if (original.value !== null) {
-    const successor = await wholeSuccessor(context);
-    if (!successor.ok) return successor;
-    if (record.kind === 'convert' && successor.value.lastSeq < record.lastSeq) return err({ kind: 'streamGone' });
-    // An application may have created a consumer since the pause.
-    const held = isLastLeg(record) ? done : await holdConsumers(context);
-    const saved = held.ok ? await context.save({}) : held;
-    const unchanged = saved.ok ? await stillClosed(context) : saved;
-    const deleted = unchanged.ok ? await from.delete() : unchanged;
-    if (!deleted.ok) return deleted;
-  }
-  const finished = endsWithInterest(record) ? await giveFinalSettings(context) : done;
-  if (finished.ok) context.note(freshLeg);
-  return finished;
-};

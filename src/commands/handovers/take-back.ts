@@ -32,6 +32,14 @@ export const reopen: Step = async (context) => {
   return done;
 };
 
+/** Succeeds if a leg has a chance again, because its streams have all their replicas. */
+export const awaitReplicas: Step = async ({ from, to }) => {
+  const original = await from.settled();
+  if (!original.ok) return original;
+  const copy = await to.settled();
+  return copy.ok || copy.error.kind === 'streamGone' ? done : copy;
+};
+
 /** Undoes the current leg. In a second leg the old stream is gone, so it is made again with its old settings. */
 export const takeBack: Step = async (context) => {
   const reopened = await reopen(context);

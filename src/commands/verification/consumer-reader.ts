@@ -6,7 +6,7 @@ import { sleep } from '../../lib/waiting';
 import { pull, type Pulled, type PulledMessage } from '../../transport/account-client';
 import { subject } from '../../transport/subject';
 import { failureOf } from '../account/api-request';
-import { digestOf } from './digest';
+import { digestOfDelivered } from './digest';
 import { withConsumerOn } from './placed-consumer';
 import {
   hindranceOf,
@@ -101,7 +101,7 @@ function digestInOrder(messages: readonly PulledMessage[], delivered: number): r
   for (const { subject: sentTo, reply, headers, body } of messages) {
     const facts = parseAckSubject(reply);
     if (facts?.delivery !== delivered + batch.length + 1) break;
-    const digest = digestOf(sentTo, headers?.join('\n') ?? '', body);
+    const digest = digestOfDelivered(sentTo, headers ?? [], body);
     batch.push({ seq: Number(facts.sequence), time: facts.at, bytes: body.length, digest });
   }
   return batch;

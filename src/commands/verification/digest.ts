@@ -19,6 +19,16 @@ export function digestOf(subject: string, headers: string, body: Uint8Array): nu
   return (high >>> 11) * 2 ** 32 + (low >>> 0);
 }
 
+/** Leaves out the conditions of a publish and the marks of a batch, because a mirror removes them. */
+export function digestOfDelivered(
+  subject: string,
+  headers: readonly (readonly [string, string])[],
+  body: Uint8Array,
+): number {
+  const kept = headers.filter(([name]) => !name.startsWith('Nats-Expected-') && !name.startsWith('Nats-Batch-'));
+  return digestOf(subject, kept.join('\n'), body);
+}
+
 /** Reversible, so a change within one word always changes the digest. */
 function mixLow(state: number, word: number): number {
   const product = Math.imul(state ^ word, 0x9e3779b1);

@@ -1,5 +1,6 @@
-/** How durable consumers are carried from one stream to another. */
+/** How consumers are carried from one stream to another. */
 import { subjectsOverlap } from '../base/subjects';
+import { isLongLived } from '../cluster/model/consumer-plan';
 import type { JsonObject } from '../config/schema/write';
 import { textsIn, without } from './settings';
 
@@ -30,8 +31,17 @@ export const heldUntil = '2199-01-01T00:00:00Z';
 /** Each consumer takes several requests, while all of them wait. */
 export const maxCarriedConsumers = 1000;
 
-export function isDurable({ settings }: Pick<SeenConsumer, 'settings'>): boolean {
-  return textsIn(settings['durable_name']).some((name) => name !== '');
+/** Whether a mirror or a source reads through it. */
+export function isFeed({ settings }: Pick<SeenConsumer, 'settings'>): boolean {
+  return settings['sourcing'] === true || settings['ack_policy'] === 'flow_control';
+}
+
+/** Whether it is an application's, and durable or long-lived. Clients replace the others. */
+export function isCarried({ settings }: Pick<SeenConsumer, 'settings'>): boolean {
+  const durable = textsIn(settings['durable_name']).some((name) => name !== '');
+  const memory = settings['mem_storage'] === true;
+  const isLasting = durable || isLongLived({ durable, memory, ackPolicy: settings['ack_policy'], other: settings });
+  return isLasting && !isFeed({ settings });
 }
 
 export function isHeld({ settings }: Pick<SeenConsumer, 'settings'>): boolean {
@@ -42,6 +52,20 @@ export function floorOfSeen({ settings, ackFloor, delivered, ackPending }: SeenC
   if (ackPending === 0) return Math.max(ackFloor, delivered);
   // Until its first ack, a consumer that started in the middle of a stream may report a floor of 0.
   return Math.max(ackFloor, Number(settings['opt_start_seq'] ?? 0) - 1);
+}
+
+/** Before 2.14, the floor is 0 until the first ack. Only some deliver policies then tell where the consumer has started. */
+export function lacksFloor({ settings, ackFloor, delivered, ackPending }: SeenConsumer): boolean {
+  const tellsStart = settings['deliver_policy'] === 'all' || settings['deliver_policy'] === 'by_start_sequence';
+  return !tellsStart && ackFloor === 0 && ackPending > 0 && delivered > ackPending;
+}
+
+/** The first sequence that a carried consumer has still to process, if their stream had this last one before they reported. */
+export function firstNeeded(consumers: readonly SeenConsumer[], lastSeq: number): number {
+  const floors = consumers
+    .filter(isCarried)
+    .map((one) => (one.pending + one.ackPending > 0 ? floorOfSeen(one) : lastSeq));
+  return Math.min(Number.MAX_SAFE_INTEGER, Math.min(...floors) + 1);
 }
 
 export function filtersOf(settings: JsonObject): readonly string[] {

@@ -1,8 +1,8 @@
-import { bucketOf } from '../base/bucket-names';
 import { streamPlace } from '../base/ids';
 import { isAssetName, isSendable, maxNameBytes, utf8Bytes } from '../base/subjects';
-import { isClosed } from './closed-subject';
-import { isDurable, maxCarriedConsumers, unfitForQueue } from './consumers';
+import { isClosed } from '../base/closed-subject';
+import { isCarried, isFeed, lacksFloor, maxCarriedConsumers, unfitForQueue } from './consumers';
+import { specialFeatures } from './plain-stream';
 import { isSince, remarksOf, type ObstacleCode } from './plan';
 import type { ConversionDraft } from './plan-conversion';
 import { textsIn } from './settings';
@@ -13,6 +13,8 @@ export function conversionObstacles({ choices, facts, way, room, free }: Convers
   const old = stream.settings;
   const { storage, retention, replicas } = choices;
   const [name, newName] = [streamPlace(choices.stream).name, streamPlace(choices.to.stream).name];
+  const special = specialFeatures(old);
+  if (special.length > 0) return remarksOf<ObstacleCode>([['notPlain', special]]);
   const staysPut = staysInAccount && name === newName;
   const needsNewStream =
     !staysPut || storage !== old['storage'] || (retention === 'workqueue') !== (old['retention'] === 'workqueue');
@@ -20,28 +22,29 @@ export function conversionObstacles({ choices, facts, way, room, free }: Convers
     const isEdit = retention !== old['retention'] || replicas !== old['num_replicas'];
     return remarksOf<ObstacleCode>([[isEdit ? 'editable' : 'noChange', true]]);
   }
-  const durables = facts.consumers.filter(isDurable);
+  const carried = facts.consumers.filter(isCarried);
+  const feeds = facts.consumers.filter(isFeed).map((one) => one.name);
+  const dropped = facts.consumers.filter((one) => !isCarried(one) && !isFeed(one)).map((one) => one.name);
   // Before 2.15, a snapshot consists of the files of the store, which have the stream's name in their checksums.
   const needsMessageFormat = staysInAccount || name !== newName || storage === 'memory' || old['storage'] === 'memory';
   const maxBytes = Number(old['max_bytes'] ?? -1);
   const isSupported = isSince(here, 11) && isSince(there, 11);
   return remarksOf<ObstacleCode>([
     ['badName', !isAssetName(newName) || !isSendable(newName) || utf8Bytes(newName) > maxNameBytes],
-    ['bucketName', bucketOf(name) !== null && name !== newName],
     ['nameTaken', facts.takenNames],
     ['subjectsTaken', facts.overlapping],
     ['tooOld', !isSupported],
     ['needsNewer', isSupported && way === 'snapshot' && needsMessageFormat && !isSince(here, 15)],
     ['targetOlder', isSupported && !isSince(there, here.version?.minor ?? 0)],
-    ['copies', old['mirror'] !== undefined || old['sources'] !== undefined],
-    ['isCopied', facts.copies],
+    ['copies', old['mirror'] !== undefined],
+    ['isCopied', facts.copies.length > 0 ? facts.copies : feeds],
     ['sealed', old['sealed'] === true],
-    ['schedules', old['allow_msg_schedules'] === true],
-    ['counters', old['allow_msg_counter'] === true && retention !== 'limits'],
     ['isClosed', isClosed(textsIn(old['subjects']))],
     ['unsettled', !stream.isSettled],
-    ['tooManyConsumers', durables.length > maxCarriedConsumers && maxCarriedConsumers],
-    ['notForQueue', retention === 'workqueue' ? unfitForQueue(durables) : []],
+    ['tooManyConsumers', carried.length > maxCarriedConsumers && maxCarriedConsumers],
+    ['shortLived', old['retention'] === 'interest' && retention === 'interest' ? dropped : []],
+    ['noFloor', carried.filter(lacksFloor).map((one) => one.name)],
+    ['notForQueue', retention === 'workqueue' ? unfitForQueue(carried) : []],
     ['outgrowsLimit', maxBytes > 0 && room > maxBytes && room],
     ['tooFewServers', there.free.length > 0 && replicas > there.free.length && there.free.length],
     // Servers reserve all of `max_bytes`.

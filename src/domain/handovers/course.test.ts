@@ -23,7 +23,7 @@ it('a conversion that keeps its name can be taken back before each of its two sw
     'open switching holds',
     'place switched holds',
     'resume switched holds',
-    'delete switched',
+    'keep switched',
   ]);
 });
 

@@ -12,7 +12,7 @@ export function conversionSteps(way: 'mirror' | 'snapshot', legs: number): reado
     const consumers: StepName[] = leg === legs - 1 ? ['place', 'resume'] : [];
     const copy: StepName[] =
       way === 'mirror' ? ['mirror', 'verify', ...pause, 'close'] : [...pause, 'close', 'snapshot', 'verify'];
-    return inLeg(leg, [...copy, 'open', ...consumers, 'delete']);
+    return inLeg(leg, [...copy, 'open', ...consumers, leg === legs - 1 ? 'keep' : 'delete']);
   }).flat();
 }
 
@@ -21,9 +21,10 @@ export function failoverSteps(closesOrigin: boolean): readonly HandoverStep[] {
   return inLeg(0, [...closing, 'detach', 'open', 'place', 'resume']);
 }
 
-export function comeBackSteps(until: ComeBackChoices['until']): readonly HandoverStep[] {
+export function comeBackSteps(until: ComeBackChoices['until'], canPause: boolean): readonly HandoverStep[] {
   const later = { close: [], recover: ['recover'], mirror: ['recover', 'delete', 'mirrorAgain'] } as const;
-  return inLeg(0, ['close', 'pause', ...later[until]]);
+  const pause: StepName[] = canPause ? ['pause'] : [];
+  return inLeg(0, ['close', ...pause, ...later[until]]);
 }
 
 /** The index of the leg that is under way, or of the last. */
@@ -75,7 +76,7 @@ export function whereabouts(handover: Course & Pick<Handover, 'state'>) {
     if (hasPassed(handover, 'recover')) return 'recovered';
     return hasPassed(handover, 'close') ? 'stranded' : 'twoOrigins';
   }
-  if (hasPassed(handover, 'delete')) return 'inNew';
+  if (hasPassed(handover, 'keep')) return 'converted';
   if (hasPassed(handover, 'open')) return handover.kind === 'failOver' ? 'promoted' : 'switched';
   if (hasReached(handover, 'detach')) return 'promoting';
   if (hasReached(handover, 'open')) return 'switching';

@@ -77,6 +77,7 @@ export const stepNames = [
   'resume',
   'recover',
   'delete',
+  'keep',
   'mirrorAgain',
 ] as const;
 
@@ -94,6 +95,8 @@ export const simpleTroubles = [
   'stalled',
   'replicasBehind',
   'consumersSilent',
+  'noFloor',
+  'superseded',
   'lastDeleted',
   'writtenAgain',
   'switched',
@@ -107,6 +110,7 @@ export const simpleTroubles = [
 export type HandoverTrouble =
   | { readonly kind: (typeof simpleTroubles)[number] }
   | { readonly kind: 'differs'; readonly sequence: number }
+  | { readonly kind: 'lacks'; readonly sequence: number }
   | { readonly kind: 'replicaShort'; readonly server: string }
   | { readonly kind: 'request'; readonly failure: AccountQueryFailure };
 
@@ -149,6 +153,8 @@ export interface Handover extends HandoverTask {
   /** A conversion that was taken back after its first switch goes on to the old settings. */
   readonly isReturning: boolean;
   readonly tally: HandoverTally;
+  /** It has stopped with publishers refused or consumers paused. */
+  readonly keepsWaiting: boolean;
   /** Of the current step, if it counts anything. */
   readonly progress: { readonly done: number; readonly of: number } | null;
 }

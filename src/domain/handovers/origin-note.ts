@@ -5,6 +5,7 @@ import type { StreamKey } from '../base/ids';
 import type { LocalMs } from '../base/time';
 import type { ClusterModel } from '../cluster/model/cluster-model';
 import { floorOf } from '../cluster/model/consumer-floor';
+import { isLasting, isOfCopy } from '../cluster/model/consumer-plan';
 import { maxCarriedConsumers, type KeptConsumer } from './consumers';
 
 /** What a failover needs to know of a mirror's origin, which can no longer be asked by then. */
@@ -30,10 +31,11 @@ export function noteOf(origin: StreamKey, model: ClusterModel, earlier: OriginNo
   const consumers = new Map(isWhole ? [] : known);
   for (const row of rows) {
     const { name, config, delivered } = row;
-    const fresh = config?.durable === true && {
+    const isCarried = config !== null && isLasting(row) && !isOfCopy(config);
+    const fresh = isCarried && {
       name,
       settings: settingsOf(createConsumerAgain(origin, name, config, null)),
-      floor: approximate(floorOf(row) ?? 0),
+      floor: approximate(floorOf(row) ?? known.get(name)?.floor ?? 0),
       delivered: approximate(delivered.streamSeq),
     };
     const kept = config === null ? known.get(name) : fresh;

@@ -4,6 +4,7 @@ import type { FailoverMark } from '../cluster/model/failover-mark';
 import { jsonText } from '../config/schema/json-text';
 import { comeBackSteps } from './course';
 import type { ComeBackChoices } from './handover';
+import { specialFeatures } from './plain-stream';
 import {
   remarksOf,
   type HandoverPlan,
@@ -12,15 +13,17 @@ import {
   type OrderedPlan,
   type SeenStream,
 } from './plan';
-import { mirrorSettings, ownSettings, takesWrites, withFailoverMark } from './settings';
+import { limitsSubjects, mirrorSettings, ownSettings, takesWrites, withFailoverMark } from './settings';
 
 export interface ComeBackFacts {
   readonly mark: FailoverMark;
   readonly promoted: SeenStream;
   readonly origin: SeenStream;
+  /** Its servers can pause consumers. */
+  readonly canPause: boolean;
   /** The first sequence of the old origin that the promoted stream may lack. */
   readonly firstUnshared: number;
-  /** The old origin's durable consumers that the promoted stream does not have. */
+  /** The old origin's carried consumers that the promoted stream does not have. */
   readonly ownConsumers: readonly string[];
   /** The old origin's other mirrors and sources. */
   readonly copies: readonly string[];
@@ -34,22 +37,28 @@ export function planComeBack({ stream, until }: ComeBackChoices, facts: ComeBack
   const older = mirrors ? Math.min(origin.messages, Math.min(promoted.firstSeq, firstUnshared) - origin.firstSeq) : 0;
   // A mirror consumes a work queue, and a mirror in another account needs imports that only its owner can set up.
   const canMirror = here.account === there.account && promoted.settings['retention'] === 'limits';
+  const transforms = after > 0 && promoted.settings['subject_transform'] !== undefined;
+  const special = [
+    ...specialFeatures(origin.settings, promoted.settings),
+    ...(transforms ? ['subject_transform'] : []),
+  ];
   const obstacles = remarksOf<ObstacleCode>([
-    ['transforms', recovers && after > 0 && promoted.settings['subject_transform'] !== undefined],
+    ['tooOld', recovers && !facts.canPause],
+    ['onlyClose', recovers ? special : []],
     ['cannotMirror', mirrors && !canMirror],
     ['isCopied', mirrors ? facts.copies : []],
   ]);
   const plan: HandoverPlan = {
     basis: fingerprint(jsonText([mark.origin, mark.sequence, older > 0, facts.ownConsumers.toSorted()])),
     legs: [{ from: { cluster: null, stream: mark.origin }, to: { cluster: null, stream } }],
-    steps: comeBackSteps(until),
+    steps: comeBackSteps(until, facts.canPause),
     figures: { kind: 'comeBack', after, isClosed: !takesWrites(origin.settings) },
     consumers: 0,
     obstacles,
     notes: remarksOf<NoteCode>([
       ['appended', recovers && after > 0],
       ['sameContent', recovers && after > 0],
-      ['newerValues', recovers && after > 0 && keepsLatest(promoted)],
+      ['newerValues', recovers && after > 0 && limitsSubjects(promoted.settings)],
       ['originDeleted', mirrors],
       ['originConsumers', mirrors ? facts.ownConsumers : []],
       ['olderMessages', older],
@@ -62,14 +71,9 @@ export function planComeBack({ stream, until }: ComeBackChoices, facts: ComeBack
     old: jsonText(old),
     wanted: jsonText(mirrorSettings({ ...old, retention: 'limits' }, { name: here.name, ...external })),
     canReset: false,
-    mayStrand: false,
+    mayStrand: older > 0,
     consumers: [],
     untouched: [],
   };
   return { plan, order: obstacles.length === 0 ? order : null };
-}
-
-/** In such a stream, an old message that is appended would displace a newer one of its subject. */
-export function keepsLatest({ settings }: SeenStream): boolean {
-  return Number(settings['max_msgs_per_subject'] ?? 0) > 0;
 }

@@ -1,9 +1,8 @@
 import { fingerprint } from '../../lib/fingerprint';
-import { bucketOf } from '../base/bucket-names';
 import { streamKey, streamName, streamPlace } from '../base/ids';
 import type { DurationMs } from '../base/time';
 import { jsonText } from '../config/schema/json-text';
-import { floorOfSeen, isDurable, isResettable, type SeenConsumer } from './consumers';
+import { floorOfSeen, isCarried, isResettable, type SeenConsumer } from './consumers';
 import { conversionObstacles } from './conversion-obstacles';
 import { conversionSteps } from './course';
 import type { ConversionChoices, Leg, StreamInCluster } from './handover';
@@ -17,7 +16,7 @@ import {
   type OrderedPlan,
   type SeenStream,
 } from './plan';
-import { convertedSettings, ownSettings } from './settings';
+import { convertedSettings, limitsSubjects, ownSettings } from './settings';
 
 export interface ConversionFacts {
   readonly stream: SeenStream;
@@ -81,15 +80,16 @@ export function planConversion(choices: ConversionChoices, facts: ConversionFact
   const room = stream.bytes + (grows ? fileOverhead * stream.messages : 0);
   const draft: ConversionDraft = { choices, facts, way, room, free: freeOf(choices, facts) };
   const copying = stream.bytes / snapshotSpeed.bytes + stream.messages / snapshotSpeed.messages;
-  const pause = way === 'mirror' ? switchTime : restoreTime + Math.round(copying);
-  const durables = facts.consumers.filter(isDurable);
+  const isReadWhileClosed = way === 'snapshot' || limitsSubjects(old);
+  const pause = (way === 'mirror' ? switchTime : restoreTime) + (isReadWhileClosed ? Math.round(copying) : 0);
+  const carried = facts.consumers.filter(isCarried);
   const removal = removalOf(choices, facts);
   const plan: HandoverPlan = {
-    basis: fingerprint(jsonText([way, old, durables.map(({ name }) => name).toSorted()])),
+    basis: fingerprint(jsonText([way, old, carried.map(({ name }) => name).toSorted()])),
     legs,
     steps: conversionSteps(way, legs.length),
     figures: { kind: 'convert', way, messages: stream.messages, pause, room, free: draft.free },
-    consumers: durables.length,
+    consumers: carried.length,
     obstacles: conversionObstacles(draft, staysInAccount(choices)),
     notes: notesOf(draft, legs.length),
     ...(removal > 0 && { removes: { atLeast: 0, atMost: removal } }),
@@ -105,10 +105,10 @@ export function planConversion(choices: ConversionChoices, facts: ConversionFact
   return { plan, order: plan.obstacles.length === 0 ? order : null };
 }
 
-/** Mirroring an interest stream or a work queue would consume it, and a mirror cannot hold counters. */
+/** Mirroring an interest stream or a work queue would consume it. */
 function wayOf(choices: ConversionChoices, { stream: { settings }, here, isLastDeleted }: ConversionFacts) {
-  const isPlain = settings['retention'] === 'limits' && settings['allow_msg_counter'] !== true;
-  return isPlain && !isLastDeleted && staysInAccount(choices) && isSince(here, 12) ? 'mirror' : 'snapshot';
+  const keepsAll = settings['retention'] === 'limits';
+  return keepsAll && !isLastDeleted && staysInAccount(choices) && isSince(here, 12) ? 'mirror' : 'snapshot';
 }
 
 /** The servers choose where the replicas go, so this is the room on the fullest of the emptiest ones. */
@@ -120,7 +120,7 @@ function freeOf({ storage, replicas }: ConversionChoices, { there, quota }: Conv
 
 /** The most messages that the new retention removes at once, because no consumer has them still to process. */
 function removalOf({ retention }: ConversionChoices, { stream, consumers }: ConversionFacts): number {
-  const open = consumers.filter(isDurable).map(({ pending, ackPending }) => pending + ackPending);
+  const open = consumers.filter(isCarried).map(({ pending, ackPending }) => pending + ackPending);
   const old = stream.settings['retention'];
   if (retention === 'limits' || retention === old) return 0;
   if (retention === 'interest') return stream.messages - Math.max(0, ...open);
@@ -131,12 +131,12 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
   const { stream, consumers, there, here, clients } = facts;
   const { retention, storage, replicas } = choices;
   const old = stream.settings;
-  const durables = consumers.filter(isDurable);
+  const carried = consumers.filter(isCarried);
   const name = streamPlace(choices.stream).name;
-  const hasConsumers = durables.length > 0;
+  const hasConsumers = carried.length > 0;
   // A snapshot that is restored at once carries its consumers, and a work queue holds nothing that they could skip.
   const keepsPolicies = retention === 'workqueue' || (way === 'snapshot' && legs === 1);
-  const changed = durables.filter(({ settings }) => !(isSince(there, 14) && isResettable(settings)));
+  const changed = carried.filter(({ settings }) => !(isSince(there, 14) && isResettable(settings)));
   const hasFewReplicas =
     (stream.servers.length < 3 && here.free.length !== 1) || (replicas < 3 && there.free.length !== 1);
   const hasSizeLimit = ['max_msgs', 'max_bytes', 'max_msgs_per_subject'].some((limit) => Number(old[limit] ?? 0) > 0);
@@ -150,13 +150,13 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
     ['crashAfterPromotion', way === 'mirror' && mayStopPromotedReplica(here)],
     ['corePublishers', true],
     ['forgetsIds', way === 'mirror'],
-    ['temporaryName', legs === 2 && (hasConsumers || bucketOf(name) !== null || way === 'mirror')],
+    ['temporaryName', legs === 2 && (hasConsumers || way === 'mirror')],
     ['newName', streamPlace(choices.to.stream).name !== name],
     ['newPlace', !staysInAccount(choices)],
-    ['consumersWait', durables.length],
-    ['redelivery', durables.reduce((sum, one) => sum + one.delivered - floorOfSeen(one), 0)],
+    ['consumersWait', carried.length],
+    ['redelivery', carried.reduce((sum, one) => sum + one.delivered - floorOfSeen(one), 0)],
     ['policyChanges', keepsPolicies ? [] : changed.map((one) => one.name)],
-    ['ephemerals', consumers.length - durables.length],
+    ['ephemerals', consumers.length - carried.length],
     ['restarts', consumers.length > 0 ? (clients ?? []) : []],
     ['restartsUnknown', consumers.length > 0 && clients === null],
     ['roomUnknown', free === null],

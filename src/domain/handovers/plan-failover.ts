@@ -1,14 +1,14 @@
 import { fingerprint } from '../../lib/fingerprint';
-import { bucketOf } from '../base/bucket-names';
 import { streamKey, streamName, streamPlace, type StreamKey } from '../base/ids';
 import { isSubject } from '../base/subjects';
 import type { LocalMs } from '../base/time';
 import { jsonText } from '../config/schema/json-text';
 import type { JsonObject } from '../config/schema/write';
-import { isClosed } from './closed-subject';
-import { isResettable, maxCarriedConsumers, unfitForQueue, type KeptConsumer } from './consumers';
+import { isClosed } from '../base/closed-subject';
+import { isResettable, maxCarriedConsumers, type KeptConsumer } from './consumers';
 import { failoverSteps } from './course';
 import type { FailoverChoices } from './handover';
+import { specialFeatures } from './plain-stream';
 import {
   isSince,
   mayStopPromotedReplica,
@@ -28,6 +28,10 @@ export interface KnownOrigin {
   readonly settings: JsonObject;
   readonly lastSeq: number;
   readonly consumers: readonly KeptConsumer[];
+  /** The first sequence that one of them has still to process. Only an origin that responds tells it. */
+  readonly firstNeeded?: number;
+  /** The names of those whose position is unknown. */
+  readonly withoutFloor?: readonly string[];
   /** `null`: it has just responded, and Conclave can change it. */
   readonly seenAt: LocalMs | null;
 }
@@ -59,15 +63,16 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
   const from = origin?.stream ?? streamKey(own.domain, own.account, streamName(originName));
   const subjects = subjectsOf(choices, origin);
   const isReached = origin?.seenAt === null;
-  const missing = origin?.consumers.filter(({ name }) => !facts.consumers.includes(name)) ?? [];
-  const leftOut = refusedBy(mirror, missing);
-  const consumers = missing.filter(({ name }) => !leftOut.includes(name));
+  const consumers = origin?.consumers.filter(({ name }) => !facts.consumers.includes(name)) ?? [];
+  const special = specialFeaturesOf(mirror.settings, { ...origin?.settings, name: originName });
   const behind = Math.max(0, (origin?.lastSeq ?? 0) - mirror.lastSeq);
   const mayStrand = !isReached || !isCopying;
   const obstacles = remarksOf<ObstacleCode>([
     ['mirrorTooOld', !isSince(here, 12)],
     ['partialMirror', link['filter_subject'] !== undefined || link['subject_transforms'] !== undefined],
-    ['bucketName', bucketOf(originName) !== null && originName !== own.name],
+    ['notPlainFailover', special],
+    ['mirrorLacks', special.length === 0 && origin !== null && lacksNeeded(mirror, origin)],
+    ['noFloor', origin?.withoutFloor ?? []],
     ['needsSubjects', subjects.length === 0],
     ['badSubjects', subjects.filter((subject) => !isSubject(subject))],
     ['subjectsTaken', facts.overlapping],
@@ -85,8 +90,7 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
     },
     consumers: consumers.length,
     obstacles,
-    notes: notesOf(facts, consumers, leftOut),
-    ...(dropsProcessed(mirror, consumers) && { removes: { atLeast: 0, atMost: mirror.messages } }),
+    notes: notesOf(facts, consumers),
   };
   const order = {
     old: jsonText(ownSettings(origin?.settings ?? {})),
@@ -94,43 +98,47 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
     canReset: isSince(here, 14),
     mayStrand,
     consumers: isReached ? [] : consumers,
-    untouched: [...facts.consumers, ...leftOut],
+    untouched: facts.consumers,
   };
   return { plan, order: obstacles.length === 0 ? order : null };
 }
 
-/** The consumers that the servers would not create. They must not keep the others from starting, or hold up a failover. */
-function refusedBy(mirror: SeenStream, consumers: readonly KeptConsumer[]): readonly string[] {
-  if (mirror.settings['retention'] !== 'workqueue') return [];
-  return unfitForQueue(consumers.map(({ name, settings }) => ({ name, settings: settingsIn(settings) })));
+/** A mirror consumes a work queue or an interest stream, and one that has such a retention itself drops messages. */
+function specialFeaturesOf(...streams: readonly JsonObject[]): readonly string[] {
+  const retentions = new Set(streams.flatMap(({ retention }) => textsIn(retention)).filter((one) => one !== 'limits'));
+  return [...specialFeatures(...streams), ...[...retentions].map((one) => `retention: ${one}`)];
 }
 
-/** A work queue or an interest stream does not keep what its new consumers have processed on the origin. */
-function dropsProcessed({ settings, messages }: SeenStream, consumers: readonly KeptConsumer[]): boolean {
-  return settings['retention'] !== 'limits' && messages > 0 && consumers.length > 0;
+/** Whether the figures show that the mirror has not kept a message which one of the origin's consumers has yet to process. */
+function lacksNeeded({ settings, firstSeq }: SeenStream, origin: KnownOrigin): boolean {
+  if (origin.consumers.length === 0) return false;
+  const isLower = (limit: string) => limitIn(settings, limit) < limitIn(origin.settings, limit);
+  if (isLower('max_msgs_per_subject')) return true;
+  if (origin.firstNeeded !== undefined) return firstSeq > origin.firstNeeded;
+  // The positions are old, so the origin may have removed the same messages since, unless it keeps more.
+  const link = objectIn(settings['mirror']);
+  const keepsLess =
+    ['max_age', 'max_msgs', 'max_bytes'].some(isLower) || 'opt_start_seq' in link || 'opt_start_time' in link;
+  return keepsLess && origin.consumers.some(({ floor }) => firstSeq > floor + 1);
 }
 
-const keptLimits = ['retention', 'storage', 'num_replicas', 'max_age', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];
+function limitIn(settings: JsonObject, name: string): number {
+  const limit = Number(settings[name] ?? 0);
+  return limit > 0 ? limit : Infinity;
+}
 
-function notesOf(
-  { mirror, here, origin, consumers: own }: FailoverFacts,
-  consumers: readonly KeptConsumer[],
-  leftOut: readonly string[],
-) {
+const keptLimits = ['storage', 'num_replicas', 'max_age', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];
+
+function notesOf({ mirror, here, origin, consumers: own }: FailoverFacts, consumers: readonly KeptConsumer[]) {
   const isAway = origin !== null && origin.seenAt !== null;
   const changed = consumers.filter(({ settings }) => !(isSince(here, 14) && isResettable(settingsIn(settings))));
   return remarksOf<NoteCode>([
-    [
-      mirror.settings['retention'] === 'workqueue' ? 'becomesQueue' : 'becomesInterest',
-      dropsProcessed(mirror, consumers),
-    ],
     ['originClosed', origin?.seenAt === null],
     ['originAway', isAway],
     ['originUnknown', origin === null],
     ['positionsAged', isAway && consumers.length],
     ['redelivery', !isAway && consumers.reduce((sum, one) => sum + one.delivered - one.floor, 0)],
-    ['consumersLeftOut', leftOut],
-    ['policyChanges', mirror.settings['retention'] === 'workqueue' ? [] : changed.map(({ name }) => name)],
+    ['policyChanges', changed.map(({ name }) => name)],
     ['consumersStay', own.filter((name) => origin?.consumers.some((one) => one.name === name))],
     ['ownLimits', keptLimits.filter((name) => origin !== null && origin.settings[name] !== mirror.settings[name])],
     ['crashAfterPromotion', mayStopPromotedReplica(here)],

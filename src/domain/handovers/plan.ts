@@ -36,7 +36,7 @@ export type ObstacleCode =
   | 'noChange'
   | 'editable'
   | 'badName'
-  | 'bucketName'
+  | 'notPlain'
   | 'nameTaken'
   | 'subjectsTaken'
   | 'notAvailableThere'
@@ -46,23 +46,25 @@ export type ObstacleCode =
   | 'copies'
   | 'isCopied'
   | 'sealed'
-  | 'schedules'
-  | 'counters'
   | 'isClosed'
   | 'unsettled'
   | 'tooManyConsumers'
+  | 'shortLived'
+  | 'noFloor'
   | 'notForQueue'
   | 'outgrowsLimit'
   | 'tooFewServers'
   | 'noRoom'
   | 'notMirror'
   | 'mirrorTooOld'
+  | 'notPlainFailover'
+  | 'mirrorLacks'
   | 'partialMirror'
   | 'needsSubjects'
   | 'badSubjects'
   | 'notPromoted'
   | 'originGone'
-  | 'transforms'
+  | 'onlyClose'
   | 'cannotMirror';
 
 export type NoteCode =
@@ -91,7 +93,6 @@ export type NoteCode =
   | 'originUnknown'
   | 'positionsAged'
   | 'consumersStay'
-  | 'consumersLeftOut'
   | 'ownLimits'
   | 'forgetsIds'
   | 'clientsStay'
@@ -161,7 +162,7 @@ export interface HandoverOrder {
   readonly wanted: string;
   /** The servers of that last stream can reset a consumer. */
   readonly canReset: boolean;
-  /** The plan of a failover has said that messages may stay behind in the origin. */
+  /** The plan has said that the origin may have messages which the other stream never gets. */
   readonly mayStrand: boolean;
   /** Those that are known beforehand, because their stream cannot be asked. */
   readonly consumers: readonly KeptConsumer[];

@@ -79,6 +79,15 @@ function convert(
   );
 }
 
+const notPlain = [
+  { name: 'KV_conf' },
+  { name: 'OBJ_files' },
+  { allow_msg_counter: true },
+  { allow_msg_schedules: true },
+  { allow_msg_ttl: true },
+  { allow_rollup_hdrs: true },
+  { sources: [{ name: 'A' }] },
+];
 const toMemory = { storage: 'memory' } as const;
 const elsewhere = { to: { cluster: null, stream: keyOf('S', 'OTHER') } };
 
@@ -87,7 +96,6 @@ describe('the plan of a conversion', () => {
     ['2.12.0', toMemory, {}, 'mirror'],
     ['2.15.0', toMemory, { retention: 'interest' }, 'snapshot'],
     ['2.15.0', {}, { retention: 'workqueue' }, 'snapshot'],
-    ['2.15.0', toMemory, { allow_msg_counter: true }, 'snapshot'],
     ['2.11.0', elsewhere, { retention: 'workqueue' }, 'snapshot'],
     ['2.11.17', toMemory, {}, 'needsNewer'],
     ['2.14.0', {}, { retention: 'workqueue' }, 'needsNewer'],
@@ -105,8 +113,15 @@ describe('the plan of a conversion', () => {
     ['noChange', {}, {}, {}],
     ['editable', { retention: 'interest' }, {}, {}],
     ['sealed', toMemory, { sealed: true }, {}],
-    ['schedules', toMemory, { allow_msg_schedules: true }, {}],
-    ['copies', toMemory, { sources: [] }, {}],
+    ['copies', toMemory, { mirror: { name: 'A' } }, {}],
+    ['isCopied', toMemory, {}, { consumers: [consumer('feed', { ack_policy: 'flow_control' })] }],
+    ['noFloor', toMemory, {}, { consumers: [{ ...consumer('a', { deliver_policy: 'new' }), ackFloor: 0 }] }],
+    [
+      'shortLived',
+      { ...toMemory, retention: 'interest' },
+      { retention: 'interest' },
+      { consumers: [consumer('a', { durable_name: '', inactive_threshold: 60e9 })] },
+    ],
     ['isCopied', toMemory, {}, { copies: ['M'] }],
     ['isClosed', toMemory, { subjects: ['$CONCLAVE.CLOSED.x'] }, {}],
     ['outgrowsLimit', {}, { storage: 'memory', max_bytes: 11_000 }, {}],
@@ -134,6 +149,10 @@ describe('the plan of a conversion', () => {
     const planned = convert({ ...toMemory, ...choices }, old);
     expect(obstaclesOf(planned)).toEqual([]);
     expect(noteOf(planned, 'interestLast') !== undefined).toBe(expected);
+  });
+
+  it.for(notPlain)('is refused for %o', (old) => {
+    expect(obstaclesOf(convert(toMemory, old))).toEqual(['notPlain']);
   });
 
   it('keeps unknown fields and exact numbers, and drops what the new storage cannot have', () => {
@@ -210,23 +229,19 @@ describe('the plan of a failover', () => {
     expect(notes).toContainEqual({ code: 'redelivery', amount: 7, names: [] });
   });
 
-  it('names and leaves out the consumers that a mirror cannot have because it is a work queue', () => {
-    const consumers = [
-      consumer('a', { filter_subject: 's.a' }),
-      consumer('b', { filter_subject: 's.b', ack_policy: 'none' }),
-    ].map(({ name, settings }) => ({ name, settings: JSON.stringify(settings), floor: 0, delivered: 0 }));
-    const mirror = stream({ mirror: { name: 'S' }, retention: 'workqueue' });
-    const { plan, order } = failOver({ origin: { ...origin, consumers }, mirror });
-    expect(plan.notes).toContainEqual({ code: 'consumersLeftOut', amount: 1, names: ['b'] });
-    expect([plan.consumers, order?.untouched]).toEqual([1, ['b']]);
+  it.for([...notPlain, { retention: 'workqueue' }, { retention: 'interest' }])('is refused for %o', (special) => {
+    const settings = { ...origin.settings, ...special };
+    const link = 'name' in special ? special : {};
+    expect(obstaclesOf(failOver({ origin: { ...origin, settings } }, link))).toEqual(['notPlainFailover']);
   });
 
-  it('counts what a mirror that is a work queue drops when it gets its consumers', () => {
-    const settings = JSON.stringify(consumer('a').settings);
-    const withConsumer = { ...origin, consumers: [{ name: 'a', settings, floor: 60, delivered: 60 }] };
-    const queue = stream({ mirror: { name: 'S' }, retention: 'workqueue' });
-    expect(failOver({ origin: withConsumer, mirror: queue }).plan.removes).toEqual({ atLeast: 0, atMost: 100 });
-    expect(failOver({ origin: withConsumer }).plan.removes).toBeUndefined();
+  it('is refused without the origin if the mirror keeps less than it, and begins after a consumer’s floor', () => {
+    const away = (floor: number, limit: JsonObject) => {
+      const consumers = [{ name: 'a', settings: '{}', floor, delivered: floor }];
+      const mirror = stream({ mirror: { name: 'S' }, ...limit }, { firstSeq: 51 });
+      return obstaclesOf(failOver({ origin: { ...origin, consumers, seenAt: localMs(1) }, mirror }));
+    };
+    expect([away(49, { max_msgs: 50 }), away(50, { max_msgs: 50 }), away(49, {})]).toEqual([['mirrorLacks'], [], []]);
   });
 
   it('needs the subjects of an unknown origin, and a mirror of all its messages', () => {
@@ -239,6 +254,7 @@ it('the return of an origin counts the old messages that go with it, and mirrors
   const mark = { origin: keyOf('S', 'APP', 'east'), sequence: 80, time: serverMs(1) };
   const facts = {
     mark,
+    canPause: true,
     promoted: stream({}, { firstSeq: 31 }),
     origin: stream({}),
     firstUnshared: 81,
@@ -253,4 +269,19 @@ it('the return of an origin counts the old messages that go with it, and mirrors
     name: 'M',
     external: { api: '$JS.west.API' },
   });
+});
+
+it.for(notPlain)('an origin with %o can be closed on any server, but not recovered', (special) => {
+  const mark = { origin: keyOf('S'), sequence: 80, time: serverMs(1) };
+  const facts = {
+    mark,
+    promoted: stream({}),
+    origin: stream(special),
+    firstUnshared: 81,
+    ownConsumers: [],
+    copies: [],
+  };
+  const planned = (until: 'close' | 'recover', canPause: boolean) =>
+    obstaclesOf(planComeBack({ kind: 'comeBack', stream: keyOf('M'), until }, { ...facts, canPause }));
+  expect([planned('close', false), planned('recover', true)]).toEqual([[], ['onlyClose']]);
 });

@@ -1,14 +1,15 @@
 import type { LocalMs } from '../base/time';
+import { currentLeg, holdsApplications, isBeforeSwitch } from './course';
 import type { Handover } from './handover';
 import type { HandoverOrder, HandoverPlan } from './plan';
 
 /** All that the service saves of a handover. It is written before each step, and holds no part of a message. */
-export interface HandoverRecord extends Omit<Handover, 'progress'>, HandoverOrder {
+export interface HandoverRecord extends Omit<Handover, 'progress' | 'keepsWaiting'>, HandoverOrder {
   /** Up to this sequence, the copy of the current leg has been compared. */
   readonly verifiedTo: number;
   /** The last sequence of the stream that gives, once it is closed. In a failover, that of the promoted mirror. */
   readonly lastSeq: number;
-  /** The copy has messages that were deleted from the stream after they had been mirrored. */
+  /** The copy has messages that were deleted from the stream after they had been copied. */
   readonly hasExtras: boolean;
   /** Since when publishers have been refused. */
   readonly closedAt: LocalMs | null;
@@ -37,7 +38,20 @@ export function newRecord(
   };
 }
 
+/** Whether the stream that gives may be closed, or have its consumers paused, although it can still be used again. */
+export function mustReopen(record: HandoverRecord): boolean {
+  const hasPaused = currentLeg(record) === 0 && record.consumers.length > 0;
+  return holdsApplications(record) && isBeforeSwitch(record) && (record.closedAt !== null || hasPaused);
+}
+
+/** During a second copy, the consumers wait even while the temporary stream takes writes. */
+export function keepsWaiting(record: HandoverRecord): boolean {
+  if (record.state !== 'stopped' || !holdsApplications(record)) return false;
+  return mustReopen(record) || !isBeforeSwitch(record) || currentLeg(record) > 0;
+}
+
 export function shownOf(record: HandoverRecord, progress: Handover['progress']): Handover {
   const { id, kind, stream, person, startedAt, legs, steps, step, state, trouble, isReturning, tally } = record;
-  return { id, kind, stream, person, startedAt, legs, steps, step, state, trouble, isReturning, tally, progress };
+  const course = { legs, steps, step, state, trouble, isReturning, keepsWaiting: keepsWaiting(record) };
+  return { id, kind, stream, person, startedAt, ...course, tally, progress };
 }

@@ -5,10 +5,11 @@
 import { invariant } from '../../lib/invariant';
 import { streamPlace } from '../base/ids';
 import { failoverPrefix, metadataOfMark, type FailoverMark } from '../cluster/model/failover-mark';
+import { replacedByKey } from '../cluster/model/previous-copy';
 import { parseJsonText } from '../config/schema/json-text';
 import { isServerMetadata } from '../config/schema/server-metadata';
 import { isList, isObject, plain, type Json, type JsonObject } from '../config/schema/write';
-import { closedSubject, isClosed } from './closed-subject';
+import { closedSubject, isClosed } from '../base/closed-subject';
 import type { ConversionChoices } from './handover';
 
 /** Marks a copy as made by one handover, which may therefore delete it. */
@@ -19,7 +20,10 @@ const subjectsKey = 'conclave.subjects';
 /** With these, a stream would store or send messages of its own accord. */
 const activeSettings = ['republish', 'subject_transform', 'subject_delete_marker_ttl'];
 /** Servers refuse these on a mirror. */
-const notOnMirrors = ['subjects', 'first_seq', 'allow_atomic', 'allow_batched', ...activeSettings];
+const notOnMirrors = [
+  ...['subjects', 'first_seq', 'sources', ...activeSettings],
+  ...['allow_atomic', 'allow_batched', 'allow_msg_counter', 'allow_msg_schedules'],
+];
 /** What publishers rely on. A promoted mirror takes these from its origin, and keeps its other settings. */
 const publishingSettings = ['subject_transform', 'republish', 'allow_atomic', 'allow_batched', 'no_ack'];
 
@@ -93,6 +97,15 @@ export function closedSettings(settings: JsonObject, token: string): JsonObject 
     subjects: [closedSubject(token)],
   };
   return withMetadata(closed, { [subjectsKey]: textsIn(settings['subjects']).join(' ') });
+}
+
+export function previousCopySettings(closed: JsonObject, successor: string): JsonObject {
+  return withMetadata(closed, { [replacedByKey]: successor }, (key) => key === ownerKey || isServerMetadata(key));
+}
+
+/** In such a stream, a new message can displace one of its subject anywhere, and not only the oldest. */
+export function limitsSubjects(settings: JsonObject): boolean {
+  return Number(settings['max_msgs_per_subject'] ?? 0) > 0;
 }
 
 /** Whether applications can publish to a stream. */

@@ -22,7 +22,6 @@ const warnings: readonly NoteCode[] = [
   'crashAfterUpdate',
   'crashAfterPromotion',
   'policyChanges',
-  'consumersLeftOut',
   'originAway',
   'originUnknown',
   'originConsumers',

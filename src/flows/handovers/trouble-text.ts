@@ -16,6 +16,10 @@ export function describeTrouble(t: Translate, trouble: StartRefusal | OpError, r
   if (trouble.kind === 'request') return describeQueryFailure(t, trouble.failure);
   if (trouble.kind === 'differs')
     return t(`handover-troubles:differs.${differenceIn(run)}`, { ...streams, sequence: String(trouble.sequence) });
+  if (trouble.kind === 'lacks') {
+    const kind = run?.kind === 'comeBack' ? 'comeBack' : 'failOver';
+    return t(`handover-troubles:lacks.${kind}`, { ...streams, sequence: String(trouble.sequence) });
+  }
   if (trouble.kind === 'replicaShort')
     return t('handover-troubles:replicaShort', { ...streams, server: trouble.server });
   return t(`handover-troubles:${trouble.kind}`);

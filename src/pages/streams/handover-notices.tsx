@@ -2,7 +2,8 @@ import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import { isStopped } from '../../domain/cluster/balance/copies/copy-balance';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { failoverMarkIn } from '../../domain/cluster/model/failover-mark';
-import { isClosed } from '../../domain/handovers/closed-subject';
+import { replacedBy } from '../../domain/cluster/model/previous-copy';
+import { isClosed } from '../../domain/base/closed-subject';
 import { useCopies } from '../../state/cluster/use-copies';
 import { useStream } from '../../state/cluster/use-streams';
 import { useFlows } from '../../state/flows';
@@ -31,6 +32,15 @@ export function HandoverNotice({ stream: key }: { readonly stream: StreamKey }) 
         actions={HandoverButton && <HandoverButton task={handover} label={t('runs:open')} />}
       >
         {describeWhereabouts(t, handover, accountName)}
+      </Notice>
+    );
+  }
+  const successor = config ? replacedBy(config) : null;
+  if (successor !== null) {
+    const name = fullName(successor);
+    return (
+      <Notice tone="unknown" title={t('handovers:previous.title', { name })}>
+        {t('handovers:previous.body', { name })}
       </Notice>
     );
   }

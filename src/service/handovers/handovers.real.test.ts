@@ -72,7 +72,7 @@ it('converts a stream, fails over to its mirror and back, and moves it to anothe
     num_pending: 1,
     config: { deliver_policy: 'all' },
   });
-  expect(await askApp(cluster, 'STREAM.NAMES')).toMatchObject({ total: 0 });
+  expect(await askApp(cluster, 'STREAM.NAMES')).toMatchObject({ streams: ['S', 'S_CONVERTING'] });
   const audit = ann.watch('audit');
   await expect
     .poll(() =>

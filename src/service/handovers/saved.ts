@@ -29,6 +29,7 @@ const record: v.GenericSchema<unknown, HandoverRecord> = v.object({
     v.variant('kind', [
       v.object({ kind: v.picklist(simpleTroubles) }),
       v.object({ kind: v.literal('differs'), sequence: number }),
+      v.object({ kind: v.literal('lacks'), sequence: number }),
       v.object({ kind: v.literal('replicaShort'), server: v.string() }),
       v.object({ kind: v.literal('request'), failure }),
     ]),
@@ -67,8 +68,14 @@ export const handoversDocument: DocumentKind = { name: 'handovers', version: 1 }
 /** By mirror, what is known of its origin. */
 export const originsDocument: DocumentKind = { name: 'origins', version: 1 };
 
-export const readHandovers = (value: unknown) => readable(record, value);
+export const readHandovers = (value: unknown) => readable(record, value).map(withKeptCopy);
 export const readOrigins = (value: unknown) => new Map(readable(v.tuple([stream, note]), value));
+
+/** A conversion that 0.3.0 has saved would end by deleting the previous stream. */
+function withKeptCopy(one: HandoverRecord): HandoverRecord {
+  if (one.kind !== 'convert') return one;
+  return { ...one, steps: one.steps.with(-1, { name: 'keep', leg: one.legs.length - 1 }) };
+}
 
 function readable<Item>(item: v.GenericSchema<unknown, Item>, value: unknown): readonly Item[] {
   return v.parse(v.fallback(v.array(v.unknown()), []), value).flatMap((one) => {

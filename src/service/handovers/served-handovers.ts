@@ -159,7 +159,7 @@ export class ServedHandovers implements EngineModule {
     if (!(await this.#mayActIn(cluster, person))) return ok(refusedPlan('notAvailableThere'));
     const planned = await readPlan(host, choices);
     const isBusy =
-      planned.ok && this.#rivalsOf(planned.value.plan.legs).some((run) => !givesWayTo(choices, run.record));
+      planned.ok && this.#rivalsOf(choices, planned.value.plan.legs).some((run) => !givesWayTo(choices, run.record));
     return isBusy ? ok(refusedPlan('busy')) : planned;
   }
 
@@ -168,14 +168,15 @@ export class ServedHandovers implements EngineModule {
     return cluster === null || (await this.others.allowedTo(person)).includes(cluster);
   }
 
-  /** The unfinished handovers that involve any of these streams. */
-  #rivalsOf(legs: readonly Leg[]): readonly HandoverRun[] {
+  /** The unfinished handovers that involve any of these streams. An unfinished failover is no reason to leave its origin open. */
+  #rivalsOf(choices: HandoverChoices, legs: readonly Leg[]): readonly HandoverRun[] {
+    const onlyCloses = choices.kind === 'comeBack' && choices.until === 'close';
     const endsOf = (all: readonly Leg[]) =>
       all.flatMap(({ from, to }) => [from, to]).map((end) => `${end.cluster ?? ''}\n${end.stream}`);
     const ends = new Set(endsOf(legs));
-    return [...this.#runs.values()].filter(
-      ({ record }) => !isOver(record) && endsOf(record.legs).some((end) => ends.has(end)),
-    );
+    return [...this.#runs.values()]
+      .filter(({ record }) => !isOver(record) && !(onlyCloses && record.kind === 'failOver'))
+      .filter(({ record }) => endsOf(record.legs).some((end) => ends.has(end)));
   }
 
   async #start(
@@ -194,7 +195,7 @@ export class ServedHandovers implements EngineModule {
         .audit(person, { kind: 'streamMoveIn', stream: choices.to.stream });
       if (!isNoted) return err({ kind: 'request', failure: { kind: 'notSent', reason: 'auditNotSaved' } });
     }
-    for (const rival of this.#rivalsOf(plan.legs)) await rival.control('abandon', person);
+    for (const rival of this.#rivalsOf(choices, plan.legs)) await rival.control('abandon', person);
     const { kind, stream } = choices;
     const head = { id: randomId().slice(0, 16), kind, stream, person, startedAt: host.deps.clock.now() };
     const run = new HandoverRun(host, newRecord(head, plan, order));

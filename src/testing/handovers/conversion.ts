@@ -142,7 +142,15 @@ export class Conversion {
     const related = new Set(
       names.flatMap(({ streams }) => (streams ?? []) as string[]).filter((one) => one.split('_')[0] === this.name),
     );
-    expect([...related]).toEqual([home.stream]);
+    const staysPut = this.next.stream === this.name && choices.to.cluster === null && this.next.login === 'app';
+    const kept = ended.state === 'takenBack' ? [] : [staysPut ? `${this.name}_CONVERTING` : this.name];
+    expect(related).toEqual(new Set([home.stream, ...kept]));
+    for (const name of kept) {
+      expect(await ask(this.#clients[0]!, `STREAM.INFO.${name}`)).toMatchObject({
+        config: { metadata: { 'conclave.replaced-by': home.stream } },
+      });
+      await ask(this.#clients[0]!, `STREAM.DELETE.${name}`);
+    }
     await this.#judgeConsumers(client, home.stream, isBack ? null : plan);
     if (this.#settings.retention === 'limits' && choices.retention === 'limits')
       await this.#judgeMessages(client, home.stream, mayRepeat && forgetsIds);

@@ -159,7 +159,7 @@ describe('under traffic', { timeout: 300_000 }, () => {
     const { home } = lab.clusters;
     const conversion = await new Conversion(lab, { to: { renamed: true } }).prepare();
     const { plan, saved } = await killServiceAt(lab, 2, conversion, () => home.kill('n2'));
-    await waitFor(() => lab.saved()[0]!.steps[lab.saved()[0]!.step]?.name === 'delete', {
+    await waitFor(() => lab.saved()[0]!.steps[lab.saved()[0]!.step]?.name === 'keep', {
       what: 'the last step',
       timeoutMs: 120_000,
     });

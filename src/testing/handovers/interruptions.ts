@@ -30,7 +30,8 @@ export async function startWatchedLab(line: Line): Promise<HandoverLab> {
 export async function resumed(lab: HandoverLab, id: string) {
   const first = await lab.rest(id);
   if (first.state === 'done') return first;
-  await lab.control(id, 'resume');
+  // One that keeps applications waiting goes on by itself, unless the cause lasts.
+  await lab.control(id, 'resume', first.keepsWaiting);
   return lab.rest(id);
 }
 

@@ -102,9 +102,11 @@ export async function startLab(line: Line, wanted: ByLabel<Partial<ClusterOption
       const confirmed = await readyPlan(choices);
       return { id: valueOf(await confirm(choices, confirmed)), plan: confirmed };
     },
-    async control(id: string, control: HandoverControl) {
+    async control(id: string, control: HandoverControl, mayBeTooLate = false) {
       const before = await waitFor(() => find(id), { what: 'the handover' });
-      expect(await running.call('controlHandover', { id, stream: before.stream, control })).toBe(true);
+      const isTaken = await running.call('controlHandover', { id, stream: before.stream, control });
+      if (!isTaken && mayBeTooLate) return;
+      expect(isTaken).toBe(true);
       await waitFor(() => find(id) !== before, { what: `the effect of ${control}` });
     },
     /** Waits until the handover has ended, or needs a person. */

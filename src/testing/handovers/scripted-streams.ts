@@ -1,6 +1,9 @@
 /** Streams that respond to the requests of a handover as servers do. */
+import type { HandoverSite } from '../../commands/handovers/site';
+import { serverMs } from '../../domain/base/time';
 import type { JsonObject } from '../../domain/config/schema/write';
 import { textsIn } from '../../domain/handovers/settings';
+import { err, ok } from '../../lib/result';
 
 /** Requests change this object. */
 export interface ScriptedStreams {
@@ -8,6 +11,10 @@ export interface ScriptedStreams {
   readonly streams: Record<string, JsonObject>;
   /** The sequences of the messages in each. Other streams are empty. An update applies `max_msgs`. */
   readonly messages?: Record<string, readonly number[]>;
+  /** These have other messages under those sequences. */
+  readonly rewritten?: readonly string[];
+  /** No request gets through. */
+  isCut?: boolean;
   /** The last settings of those that have been deleted. */
   deleted?: Record<string, JsonObject>;
   /** Until they are updated, these have no leader. */
@@ -27,12 +34,30 @@ interface ScriptedRequest {
 const notFound = { error: { code: 404, err_code: 10059, description: 'stream not found' } };
 const nameInUse = { error: { code: 400, err_code: 10058, description: 'stream name already in use' } };
 
+export function scriptedSite(world: ScriptedStreams): HandoverSite {
+  return {
+    request(_api, request) {
+      if (world.isCut) return Promise.resolve(err({ kind: 'notLive' }));
+      const reply = respond(world, request);
+      return Promise.resolve(
+        reply ? ok(new TextEncoder().encode(JSON.stringify(reply))) : err({ kind: 'outcomeUnknown' }),
+      );
+    },
+    publish: () => Promise.resolve(err({ kind: 'silent' })),
+    shortReplicas: () => Promise.resolve([]),
+    digests({ place, from, to }) {
+      const held = world.messages?.[place.name]?.filter((seq) => seq >= from && seq <= to) ?? [];
+      const sign = world.rewritten?.includes(place.name) ? -1 : 1;
+      return Promise.resolve(ok(held.map((seq) => ({ seq, time: serverMs(seq), bytes: 1, digest: sign * seq }))));
+    },
+  } as Pick<HandoverSite, 'request' | 'publish' | 'shortReplicas' | 'digests'> as HandoverSite;
+}
+
 /** `null`: the reply is lost. */
-export function respond(
-  world: ScriptedStreams,
-  { tokens: [kind, verb, name = ''], body }: ScriptedRequest,
-): object | null {
-  const { streams } = world;
+function respond(world: ScriptedStreams, { tokens, body }: ScriptedRequest): object | null {
+  const { streams, messages = {} } = world;
+  const [kind, verb] = tokens;
+  const name = tokens[verb === 'MSG' ? 3 : 2] ?? '';
   const sent = (body === '' ? {} : JSON.parse(body)) as JsonObject;
   if (kind === 'STREAM' && verb === 'NAMES') {
     const listens = (stream: string) => textsIn(streams[stream]?.['subjects']).some((one) => one === sent['subject']);
@@ -52,6 +77,8 @@ export function respond(
     world.deleted = { ...world.deleted, [name]: config };
     Reflect.deleteProperty(streams, name);
   }
+  if (verb === 'PURGE') messages[name] = messages[name]?.filter((seq) => seq >= Number(sent['seq'])) ?? [];
+  if (verb === 'MSG') messages[name] = messages[name]?.filter((seq) => seq !== sent['seq']) ?? [];
   if (verb === 'UPDATE') {
     streams[name] = sent;
     if (world.messages?.[name]) world.messages[name] = world.messages[name].slice(-Number(sent['max_msgs']));

@@ -25,7 +25,7 @@ const convert: Card = (random, name, line) => {
 
 const failOver: Card = (random, name) => ({
   ...randomScene(random, name, { retentions: ['limits'] }),
-  wish: { kind: 'streamFailOver', change: randomSettings(random, ['limits', 'limits', 'workqueue']) },
+  wish: { kind: 'streamFailOver', change: randomSettings(random, ['limits']) },
 });
 
 /** The mirror lacks the first messages, which are deleted with the old origin. */

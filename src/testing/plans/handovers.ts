@@ -2,7 +2,7 @@
 import { waitFor } from '../../../scripts/cluster/wait.mjs';
 import type { Outcome } from '../../domain/actions/commands/command';
 import { controlsOf, currentLeg, whereabouts } from '../../domain/handovers/course';
-import { consumerKey, consumerName, streamPlace } from '../../domain/base/ids';
+import { streamPlace } from '../../domain/base/ids';
 import type { Handover, HandoverChoices, HandoverControl } from '../../domain/handovers/handover';
 import type { HandoverPlan } from '../../domain/handovers/plan';
 import { valueOf } from '../nats-home';
@@ -54,13 +54,11 @@ async function plan(conclave: OpenConclave, choices: HandoverChoices): Promise<P
   return { plan: judged(made), run: () => run(conclave, choices, made) };
 }
 
-function judged({ obstacles, removes, notes, legs }: HandoverPlan): JudgedPlan {
-  const leftOut = notes.find(({ code }) => code === 'consumersLeftOut')?.names ?? [];
+function judged({ obstacles, removes, notes }: HandoverPlan): JudgedPlan {
   const reason = obstacles.map(({ code }) => code).join();
   return {
     permit: reason === '' ? { kind: 'allowed' } : { kind: 'refused', reason },
     ...(removes && { removes }),
-    losesPositions: leftOut.map((name) => consumerKey(legs[0]!.from.stream, consumerName(name))),
     ...(notes.some(({ code }) => code === 'redelivery') && { redelivers: true }),
     ...(notes.some(({ code }) => code === 'crashAfterPromotion') && { mayNeedUpdate: true }),
   };

@@ -128,6 +128,7 @@ const bearings: Readonly<Record<FindingCode, Bearing>> = {
   upstreamDoubled: 'none',
   upstreamRepeated: 'none',
   twoOrigins: 'none',
+  runStopped: 'counted',
   replicasRemoved: 'none',
   streamThreshold: 'none',
   consumerStalled: 'none',

@@ -5,7 +5,7 @@ import type { Diagnosis } from './diagnosis';
 import type { ProblemCount } from './incident';
 import { intentId, type Intents } from './intent';
 import { streamSubject } from './subjects';
-import { monitorSwitch } from './work/metadata';
+import { isMonitored } from './work/metadata';
 
 /**
  * A full stream counts through its finding, which a person can mute or mark as intended. That finding waits until the
@@ -17,8 +17,7 @@ export function justFull(model: ClusterModel, diagnosis: Diagnosis, intents: Int
   for (const stream of model.streams.values()) {
     if (conditionOf(stream) !== 'full' || (named ??= streamsReportedFull(diagnosis)).has(stream.key)) continue;
     const subject = streamSubject(stream);
-    const isMonitored = monitorSwitch('enabled', stream.config, null) !== false;
-    if (isMonitored && !intents.has(intentId('streamFull', subject))) names.push(subject.name);
+    if (isMonitored(null, stream.config) && !intents.has(intentId('streamFull', subject))) names.push(subject.name);
   }
   const [first] = names.sort();
   return first === undefined ? {} : { justFull: { count: names.length, first } };

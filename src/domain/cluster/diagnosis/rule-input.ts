@@ -48,6 +48,8 @@ export interface RuleSources extends AccountSources {
   readonly failedMessages: readonly FailureAdvisory[];
   /** Of the whole cluster. */
   readonly replicaRemovals?: (() => ReadonlyMap<StreamKey, ReplicaRemoval>) | undefined;
+  /** One stream of each conversion or failover that has stopped while applications wait for it. */
+  readonly heldStreams?: readonly StreamKey[] | undefined;
   /** From the list of expected assets. */
   readonly deviations: readonly Deviation[];
 }

@@ -7,8 +7,10 @@ import type { ConsumerModel } from './cluster-model';
 /** Client libraries give the consumers of their watchers and ordered readers up to five minutes. */
 const shortLife: DurationMs = 600_000;
 
+type Lifetime = Pick<ReportedConsumerConfig, 'durable' | 'memory' | 'other'> & { readonly ackPolicy: unknown };
+
 /** Whether it is meant to wait for a client that has gone. Its `inactive_threshold` tells that, and its name does not. */
-export function isLongLived({ durable, ackPolicy, memory, other }: ReportedConsumerConfig): boolean {
+export function isLongLived({ durable, ackPolicy, memory, other }: Lifetime): boolean {
   const isOrdered = !durable && memory && ackPolicy === 'none';
   const threshold = Number(other['inactive_threshold'] ?? 0) / 1e6;
   return threshold > 0 ? threshold > shortLife && !isOrdered : durable;

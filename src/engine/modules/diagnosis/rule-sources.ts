@@ -7,6 +7,7 @@ import { ActivityModule } from '../activity/module';
 import { AuditModule } from '../audit/module';
 import { BalancesModule } from '../balances/module';
 import { EchoModule } from '../echo/module';
+import { HandoversModule } from '../handovers/module';
 import { TrendsModule } from '../trends/module';
 import { UsageModule } from '../usage/module';
 import { ComparisonsModule } from '../comparisons/module';
@@ -49,6 +50,7 @@ export function ruleSourcesReader(context: ModuleContext): RuleSourcesReader {
       comparisons: modules.get(ComparisonsModule).all,
       replicaRemovals: () =>
         replicaRemovals(modules.get(ActivityModule).activity.rows, modules.get(AuditModule).log.entries),
+      heldStreams: modules.get(HandoversModule).heldStreams(model),
       failedMessages: modules.get(ActivityModule).failures.failures,
     };
   };

@@ -59,6 +59,7 @@ export class TenantDiagnosis {
       thresholds: all.thresholds,
       balances: all.balances,
       comparisons: all.comparisons,
+      heldStreams: all.heldStreams,
       trends: null,
       varz: null,
       links: () => null,

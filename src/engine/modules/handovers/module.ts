@@ -1,4 +1,6 @@
+import type { StreamKey } from '../../../domain/base/ids';
 import type { ClusterModel } from '../../../domain/cluster/model/cluster-model';
+import { currentLeg } from '../../../domain/handovers/course';
 import { notAvailable, type OpHandlers } from '../../serving/op-server';
 import { noRows } from '../../session/engine-view';
 import type { EngineModule, ModuleContext, TopicReaders } from '../../session/module';
@@ -22,6 +24,16 @@ export class HandoversModule implements EngineModule {
 
   update(model: ClusterModel, previous: ClusterModel | null): void {
     this.#served?.update?.(model, previous);
+  }
+
+  /** One stream of each handover that keeps applications waiting. In a second copy, only the temporary one may exist. */
+  heldStreams(model: ClusterModel): readonly StreamKey[] {
+    const all = [...(this.topics.handovers?.(model, {})?.values() ?? [])];
+    return all
+      .filter(({ keepsWaiting }) => keepsWaiting)
+      .map((one) =>
+        model.streams.has(one.stream) ? one.stream : (one.legs[currentLeg(one)]?.from.stream ?? one.stream),
+      );
   }
 
   stop(): void {

@@ -178,6 +178,15 @@ export default {
       'Close the old origin to publishers, and recover the messages that only it holds. Conclave can do both, and can make it a mirror again.\nMove the applications that still use the old origin to {{name}}.',
     avoid: 'Do not delete or purge the old origin before its messages are recovered.',
   },
+  runStopped: {
+    title_one: 'The conversion or failover of {{subject}} has stopped, and applications are waiting',
+    title_other: 'The conversions or failovers of {{subject}} have stopped, and applications are waiting',
+    evidence: 'The run has stopped while {{name}} was closed to publishers, or its consumers were paused.',
+    risk: 'Publishers may be refused, and consumers get nothing.',
+    steps:
+      'Open the run from the stream’s page, and remove the cause that it names.\nConclave tries again every few seconds. If the run stays stopped, resume or cancel it.',
+    avoid: 'Do not delete either of the run’s streams: one may hold messages that the other lacks.',
+  },
   streamLagging: {
     title_one: '{{subject}} is lagging behind an upstream',
     title_other: '{{subject}} are lagging behind an upstream',

@@ -3,14 +3,18 @@ export default {
   planChanged: 'Not started: the stream or its consumers have changed. Read the new plan, and confirm again.',
   notSaved: 'The service cannot write to its state folder, so it could not continue after a restart. Repair its disk.',
   edited: 'The stream’s settings were changed after the plan was made. Cancel this run, and start again.',
-  streamGone: 'One of the two streams no longer exists, or has lost messages.',
+  streamGone:
+    'One of the two streams has been deleted or created again, or has lost messages. Conclave deletes nothing.',
   nameTaken: 'Another client has created a stream under the name that is needed. Conclave leaves that stream alone.',
   stalled:
     'The mirror has copied nothing for 30 s. Check its link to the origin, and the room on its servers and in its account.',
   replicasBehind: 'A replica is missing or behind. Resume when all servers are back.',
   replicaShort:
-    'The server {{server}} has restarted, and its replica of {{to}} lacks messages. Conclave has therefore not deleted {{from}}. Verify the replicas of {{to}}, repair them as offered, and then resume.',
+    'The server {{server}} has restarted, and its replica of {{to}} lacks messages. {{from}} is still there. Verify the replicas of {{to}}, repair them as offered, and then resume.',
   consumersSilent: 'A consumer has no leader that responds, so its position is unknown.',
+  noFloor: 'A consumer has not acknowledged its first message, so its position is unknown. Resume when it has.',
+  superseded:
+    'The old origin holds messages that were not recovered, so Conclave does not delete it. Save them, give up this run, and replace it with a mirror by hand.',
   lastDeleted:
     'The stream’s last message was deleted before the mirror had it. Resume after the next message has been stored.',
   writtenAgain:
@@ -21,6 +25,12 @@ export default {
   otherStream: 'Another stream has stored a recovered message, because it listens on the same subject.',
   tooManyStranded:
     'The old origin has stored more than 500,000 messages since the failover. Replay them from its Messages tab instead.',
+  lacks: {
+    failOver:
+      '{{to}} lacks the message with sequence {{sequence}}, which a consumer may still need. Resume once the consumers are past it, or cancel this run.',
+    comeBack:
+      '{{to}} lacks the message with sequence {{sequence}}, so Conclave does not delete {{from}}. Save its messages, give up this run, and replace it with a mirror by hand.',
+  },
   differs: {
     cancel:
       'A replica of the copy lacks the message with sequence {{sequence}}, or has it with other contents. Cancel this run, and start again.',

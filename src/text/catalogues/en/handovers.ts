@@ -11,7 +11,7 @@ export default {
   offer: 'If the origin will not be back soon, its mirror can take over. Conclave never does that automatically.',
   moreMirrors: 'More mirrors, listed under Flows between sites: {{more}}',
   loss: {
-    none: 'A failover would lose nothing now, provided that Conclave can first close the origin and let the mirror catch up.',
+    none: 'The mirror is copying. A failover first closes the origin, and goes ahead only if the mirror has every message that a consumer needs.',
     unknown:
       'It is unknown what a failover would lose now. The origin may have stored messages that the mirror has not seen.',
     counted_one: 'A failover would now leave {{count}} message behind in the origin.',
@@ -35,6 +35,10 @@ export default {
     title: 'This stream is closed to publishers.',
     body: 'A failover or a conversion has replaced its subjects. The earlier ones are in its metadata, under conclave.subjects.',
   },
+  previous: {
+    title: 'This is the previous copy of {{name}}.',
+    body: 'A conversion has closed it, and nothing uses it. Delete it once your applications work with {{name}}.',
+  },
   tookOver: {
     title: 'This stream took over from {{from}} in a failover.',
     away: '{{from}} cannot be reached. When it is back, Conclave can recover the messages that only it holds.',
@@ -47,7 +51,7 @@ export default {
   },
   lead: {
     convert:
-      'Conclave copies the stream with the new settings, compares the copy message by message, switches publishers and consumers over, and deletes the old stream last.',
+      'Conclave copies the stream with the new settings, compares the copy message by message, and switches publishers and consumers over. A closed copy stays until you delete it.',
     failOver:
       'The mirror becomes a stream of its own, takes the origin’s subjects, and gets the origin’s consumers at their last known positions.',
     comeBack: 'The old origin may hold messages that never reached its mirror, and takes writes until it is closed.',
@@ -120,8 +124,10 @@ export default {
     editable: 'This change needs no conversion. Make it with Edit or Scale.',
     badName:
       'A stream’s name cannot be empty, be longer than 255 bytes, or contain spaces, dots, wildcards or slashes.',
-    bucketName: 'A bucket’s subjects contain its name, so a stream with another name cannot take over from it.',
-    nameTaken: 'A stream named {{names}} already exists there.',
+    notPlain:
+      'Conclave converts only plain streams, and this one is a bucket or uses more ({{names}}). Stop its applications, back it up, and restore it with the new settings.',
+    nameTaken:
+      'A stream named {{names}} already exists there. If an earlier conversion has left it as its previous copy, delete it first.',
     subjectsTaken: 'These streams already listen on the same subjects there: {{names}}.',
     notAvailableThere: 'You are not an operator of that cluster.',
     tooOld: 'This needs nats-server 2.11 or newer on all servers, which can pause consumers.',
@@ -130,15 +136,17 @@ export default {
     targetOlder:
       'The servers there are of an older release line, and may not read this stream’s snapshot. Upgrade them first.',
     copies:
-      'This stream is a mirror or has sources, whose positions a copy would lose. Create another stream with the same upstreams instead.',
+      'This stream is a mirror, whose position a copy would lose. Create another mirror of the same origin instead.',
     isCopied:
-      'These streams mirror or source {{from}}, and could skip or repeat messages once it is replaced: {{names}}.',
+      'These mirrors or sources read {{from}}, and could skip or repeat messages once it is replaced: {{names}}.',
     sealed: 'A sealed stream cannot be changed. Back it up, and restore it with other settings.',
-    schedules: 'This stream allows message schedules, which would fire in both the old and the new stream.',
-    counters: 'A stream of counters must have Limits retention.',
     isClosed: 'This stream is closed to publishers. Give it its subjects back first.',
     unsettled: 'A replica of this stream is missing or behind. Wait until all are in sync.',
-    tooManyConsumers: 'Conclave carries over at most {{amount}} durable consumers.',
+    tooManyConsumers: 'Conclave carries over at most {{amount}} consumers.',
+    shortLived:
+      'These short-lived consumers cannot be carried over, and their messages would go with them, so let them finish first: {{names}}.',
+    noFloor:
+      'The servers do not say where these consumers have started, so wait until each has acknowledged its first message: {{names}}.',
     notForQueue:
       'On a work queue, a consumer must deliver all messages, acknowledge each one, and share no subject with another. These do not: {{names}}.',
     outgrowsLimit:
@@ -147,13 +155,17 @@ export default {
     noRoom: 'Each replica of the copy needs {{bytes}}, and the limits of the servers or of the account leave less.',
     notMirror: 'This stream is not a mirror.',
     mirrorTooOld: 'Promoting a mirror needs nats-server 2.12 or newer on all servers of its domain.',
+    notPlainFailover:
+      'Conclave fails over only between plain streams with Limits retention, which these are not ({{names}}). To promote the mirror by hand, edit it with the nats CLI: remove its mirror, and give it subjects.',
+    mirrorLacks:
+      'This mirror keeps less than {{from}}, and may lack messages that a consumer has yet to process. Let the consumers catch up, or fail over to a mirror with the origin’s limits.',
     partialMirror: 'This mirror filters or transforms subjects, so it cannot stand in for its origin.',
     needsSubjects: 'Conclave does not know the origin’s subjects. Enter them above.',
     badSubjects: 'These are not valid subjects: {{names}}.',
     notPromoted: 'This stream has no old origin to bring back.',
     originGone: 'The old origin no longer exists, or is a mirror already.',
-    transforms:
-      'This stream transforms subjects, so stored messages cannot be published to it as they are. Only close the old origin, and replay its messages from its Messages tab.',
+    onlyClose:
+      'Messages published to {{to}} again would not mean the same ({{names}}). Only close the old origin, and copy what you need from it by hand.',
     cannotMirror:
       'Conclave can make the old origin a mirror only within one account, and only of a stream with Limits retention.',
   },
@@ -177,11 +189,11 @@ export default {
     newName: 'Applications must use the new name. The subjects stay the same.',
     newPlace: 'Applications must connect to the new account, domain or cluster. Conclave cannot move them.',
     consumersWait:
-      'Durable consumers are paused, get 10 s to acknowledge what they hold, and continue from their ack floors once the new stream is ready. Their counts of deliveries start again. Consumers: {{amount}}.',
+      'Durable and long-lived consumers are paused, get 10 s to acknowledge what they hold, and continue from their ack floors once the new stream is ready. Their counts of deliveries start again. Consumers: {{amount}}.',
     redelivery:
       'A message after a consumer’s first unacknowledged one is delivered again. Now that would be at most {{amount}}.',
     ephemerals:
-      'Ephemeral consumers are not kept, so their clients have to create them again. There are {{amount}} now.',
+      'Short-lived consumers are not kept, so their clients have to create them again. There are {{amount}} now.',
     policyChanges:
       'These consumers get the deliver policy by_start_sequence, so an application that creates them at its start gets an error: {{names}}.',
     restarts:
@@ -202,8 +214,6 @@ export default {
     positionsAged:
       'Each consumer starts where it was last seen, and never after the mirror’s last message. It skips nothing, but gets again what it has processed since.',
     consumersStay: 'These consumers already exist on the mirror, and stay as they are: {{names}}.',
-    consumersLeftOut:
-      'The mirror is a work queue, on which a consumer must deliver all messages, acknowledge each one, and share no subject with another. These consumers do not, and are not created: {{names}}.',
     ownLimits: 'The mirror keeps its own settings, of which these differ from the origin’s: {{names}}.',
     forgetsIds:
       'A promoted mirror does not know the IDs of its messages. If a publisher repeats a message from before the switch, because it got no acknowledgement, that message is stored twice.',
@@ -216,7 +226,7 @@ export default {
     newerValues:
       'This stream limits the messages of each subject, so a message is left out if its subject has a newer one.',
     originDeleted:
-      'A stream cannot become a mirror, so {{from}} is then deleted and created again. To return to it, fail over once more.',
+      'A stream cannot become a mirror, so {{from}} is then compared with {{to}}, deleted and created again. To return to it, fail over once more.',
     originConsumers: 'These consumers exist only on {{from}}, and are deleted with it: {{names}}.',
     olderMessages: '{{from}} has messages that are older than any in {{to}}. They are deleted with it.',
   },
@@ -233,7 +243,9 @@ export default {
     inOld: 'All messages are in {{from}}, which takes writes.',
     closed: 'All messages are in {{from}}. It is being closed, or is closed, so publishers are refused.',
     switching: 'All messages are in both {{from}} and {{to}}. Publishers are refused until {{to}} is open.',
-    switched: 'All messages are in {{to}}, which takes writes. {{from}} is closed, and has not been deleted yet.',
+    switched: 'All messages are in {{to}}, which takes writes. {{from}} is closed.',
+    converted:
+      'All messages are in {{to}}, which takes writes. {{from}} is its closed previous copy. Delete that once your applications work.',
     inNew: 'All messages are in {{to}}, which takes writes.',
     promoting: '{{to}} is being promoted, and does not take writes yet.',
     promoted: '{{to}} takes writes. Messages that it had not mirrored are only in {{from}}.',
@@ -254,6 +266,7 @@ export default {
     resume: 'Resume the consumers',
     recover: 'Recover the messages that only {{from}} holds',
     delete: 'Delete the closed {{from}}',
+    keep: 'Keep the closed {{from}} as the previous copy',
     mirrorAgain: 'Create {{from}} as a mirror of {{to}}',
   },
   control: {

@@ -45,6 +45,7 @@ export const workGuides: Guides<(typeof workCodes)[number]> = {
   upstreamDoubled: onItsPage,
   upstreamRepeated: onItsPage,
   twoOrigins: (finding) => [subjectStreams(finding).map((stream) => ({ kind: 'comeBack', stream }))],
+  runStopped: onItsPage,
   streamLagging: () => [screens('topology')],
   consumerUnbound: () => [screens('clients')],
   consumerNoPulls: () => [screens('clients')],

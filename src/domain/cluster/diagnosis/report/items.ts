@@ -212,6 +212,7 @@ export const readinessItems = [
     sources: ['streams', 'consumers'],
     minutes: 7,
     codes: [
+      'runStopped',
       'workQueueNoConsumer',
       'interestNoConsumer',
       'messagesUnreachable',

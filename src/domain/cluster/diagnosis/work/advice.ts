@@ -11,7 +11,7 @@ import type { Finding } from '../finding';
 import { bad, unknown, type FindingRule, type RuleResult } from '../finding-rule';
 import type { RuleInput } from '../rule-input';
 import type { Row } from './case';
-import { hasMonitorMetadata, monitorSwitch } from './metadata';
+import { hasMonitorMetadata, isMonitored } from './metadata';
 import { subjectOf } from './row-rule';
 
 type Values = Finding['values'];
@@ -83,7 +83,7 @@ export const configurationAdvice: FindingRule = (input) => {
 };
 
 function adviceOn(code: FindingCode, row: Row, stream: StreamModel, values: Values | null): Advised | null {
-  if (values === null || monitorSwitch('enabled', row.config, stream.config) === false) return null;
+  if (values === null || !isMonitored(row.config, stream.config)) return null;
   // The server sets up the streams for MQTT. Only their replicas are the operator's choice.
   if (row === stream && code !== 'streamSingleReplica' && isSystemMade(stream.key)) return null;
   return { rows: [row], values, count: 1 };

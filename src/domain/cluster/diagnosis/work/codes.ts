@@ -19,6 +19,7 @@ export const workCodes = [
   'upstreamDoubled',
   'upstreamRepeated',
   'twoOrigins',
+  'runStopped',
   'replicasRemoved',
   'streamThreshold',
   'consumerStalled',

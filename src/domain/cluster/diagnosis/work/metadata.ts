@@ -1,10 +1,17 @@
 import { isRecord } from '../../../../lib/is-record';
+import type { ReportedStreamConfig } from '../../../replies/jsz';
+import { replacedBy } from '../../model/previous-copy';
 
 type Config = { readonly other: Readonly<Record<string, unknown>> } | null;
 
 /** A switch in the metadata, spelled as Go's `ParseBool` accepts. A consumer's own wins over its stream's. */
 export function monitorSwitch(name: 'enabled' | 'pinned', own: Config, ofStream: Config): boolean | null {
   return switchIn(own, name) ?? switchIn(ofStream, name);
+}
+
+/** Nobody works with the previous copy of a converted stream, so nothing about its work is a problem. */
+export function isMonitored(own: Config, ofStream: ReportedStreamConfig | null): boolean {
+  return monitorSwitch('enabled', own, ofStream) !== false && (ofStream === null || replacedBy(ofStream) === null);
 }
 
 function switchIn(config: Config, name: string): boolean | null {

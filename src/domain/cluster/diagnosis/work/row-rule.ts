@@ -14,7 +14,7 @@ import { latecomersFirst } from '../latecomers';
 import type { FailureAdvisory, RuleInput } from '../rule-input';
 import { consumerSubject, streamSubject } from '../subjects';
 import { Case, type Judge, type Row, type Verdict } from './case';
-import { monitorSwitch } from './metadata';
+import { isMonitored } from './metadata';
 
 /** An older report is no evidence. A hidden page, for example, does not poll streams. */
 const staleAfter: DurationMs = 300_000;
@@ -117,8 +117,7 @@ class Judgements<Of extends Row, Kept> {
     if (kept !== undefined) this.#memory.set(row.key, kept);
     if (isHeld) this.suspects.set(row.key, { ...before, isKnown: false });
     if (one === null || verdict === null || verdict === 'unknown') return;
-    if (monitorSwitch('enabled', row.config, stream.config) !== false)
-      this.suspects.set(row.key, suspectOf(one, verdict, before));
+    if (isMonitored(row.config, stream.config)) this.suspects.set(row.key, suspectOf(one, verdict, before));
   }
 }
 

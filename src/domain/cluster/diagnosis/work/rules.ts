@@ -1,9 +1,10 @@
-import { slowly, type ScheduledRule } from '../finding-rule';
+import { everyPoll, slowly, type ScheduledRule } from '../finding-rule';
 import { configurationAdvice } from './advice';
 import { consumerFlow } from './consumer-flow';
 import { consumerLoss } from './consumer-loss';
 import { maxDeliver } from './max-deliver';
 import { replicasRemoved } from './replicas-removed';
+import { runStopped } from './run-stopped';
 import { consumerThresholds, streamThresholds } from './set-thresholds';
 import { streamLimits } from './stream-limits';
 import { outOfReach } from './stream-reach';
@@ -36,5 +37,5 @@ export function workRules(): readonly ScheduledRule[] {
     configurationAdvice,
   ].map(slowly);
   // Every third poll. At the pace of the others, it would keep meeting a link's ten-second retries in the same phase.
-  return [...slow, { rule: upstreamStalled(), period: 5000 }];
+  return [...slow, { rule: upstreamStalled(), period: 5000 }, everyPoll(runStopped)];
 }
