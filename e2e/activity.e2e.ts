@@ -140,19 +140,21 @@ test('a message that reached max_deliver is read and published again', { tag: '@
   await expect(dialog).toContainText('No message at sequence 2');
   await expect(dialog.getByRole('link', { name: 'Edit and publish again…' })).toHaveCount(0);
   await page.keyboard.press('Escape');
-  again?.ack();
-  await failed(1).getByRole('checkbox').check();
+  await expect(failed(1)).toHaveAttribute('data-state', 'sentAgain');
+  again?.term();
+  await expect(failed(3)).toHaveAttribute('data-state', 'failedAgain');
+  await failed(3).getByRole('checkbox').check();
   await page.getByRole('button', { name: 'Send 1 selected message again…' }).click();
   await expect(dialog).toContainText('The consumer worker gets 1 message.');
   await expectCleanAtRest(page);
   await dialog.getByRole('button', { name: 'Send 1 message' }).click();
   const sentAgain = await next();
-  expect([sentAgain?.string(), sentAgain?.headers?.get('Conclave-Original-Id')]).toEqual(['{"to":"ada"}', 'job-1']);
+  expect([sentAgain?.string(), sentAgain?.headers?.get('Conclave-Sequence')]).toEqual(['{"to":"ada"}', '1']);
   await expect(page.getByTestId('resend-outcome')).toContainText('Sent again: 1');
   sentAgain?.ack();
   await expect(dialog).toContainText('The message was processed');
   await page.keyboard.press('Escape');
-  await expect(failed(1)).toHaveAttribute('data-state', 'processed');
+  await expect(failed(3)).toHaveAttribute('data-state', 'processed');
 
   await consumers.delete('JOBS', 'worker');
   await expect(page.getByTestId('deletion')).toContainText('by deployer');
