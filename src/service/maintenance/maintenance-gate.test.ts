@@ -1,9 +1,11 @@
 import * as v from 'valibot';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
-import { serverName } from '../../domain/base/ids';
+import { accountId, domainName, serverName, streamKey, streamName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
+import type { RunState } from '../../domain/runs/run';
 import type { EngineDeps } from '../../engine/deps';
+import { RunsModule } from '../../engine/modules/runs/module';
 import { damagedDocument, memoryDocumentStore } from '../../engine/storage/document-store';
 import { memoryKnownClusterStore } from '../../engine/storage/known-cluster-store';
 import { at } from '../../testing/builders';
@@ -50,6 +52,7 @@ async function service(depsOf: (clock: FakeClock) => Partial<EngineDeps> = () =>
     pass: (seconds: number) => clock.advance(seconds * 1000),
     disk,
     view: () => running.holder.view!,
+    runs: () => running.holder.session!.modules!.get(RunsModule),
     restartService: async (meanwhile?: () => Promise<void>) => {
       running.holder.stop();
       await meanwhile?.();
@@ -57,6 +60,19 @@ async function service(depsOf: (clock: FakeClock) => Partial<EngineDeps> = () =>
     },
   };
 }
+
+it.each(['convert', 'failOver'] as const)('a run of the kind %s holds up a stop until it is over', async (kind) => {
+  const { begin, pass, runs } = await service();
+  const account = accountId('APP');
+  const task = { kind, stream: streamKey(domainName(''), account, streamName('ORDERS')) };
+  let state: RunState = 'running';
+  const status = () => ({ state, progress: { done: 4, of: 9 } });
+  runs().add({ task, account, person: 'ann', byTenant: false, startedAt: at(0) }, { status, hasOwnControls: true });
+  expect(await begin('n2')).toMatch(/^waiting: A run is changing streams: 4 of 9\./);
+  state = 'done';
+  await pass(5);
+  expect(await begin('n2')).toBe('done: Safe to stop n2.');
+});
 
 describe('the grant', () => {
   it('is held from begin until the new process has caught up, in the name of its person', async () => {

@@ -9,7 +9,7 @@ import type { DurationMs, LocalMs } from '../../../domain/base/time';
 import type { ClusterModel, ServerModel } from '../../../domain/cluster/model/cluster-model';
 import { reachableAmong } from '../../../domain/cluster/model/reachable';
 import { stalledRoutes } from '../../../domain/cluster/topology/stalled-routes';
-import { isBulk, isSameTask, phaseOfRun, type Run } from '../../../domain/runs/run';
+import { isBulk, isHandover, isSameTask, phaseOfRun, type Run } from '../../../domain/runs/run';
 import { levelOf } from '../../../domain/session/access/levels';
 import type { ModuleContext } from '../../session/module';
 import { DiagnosisModule } from '../diagnosis/module';
@@ -90,7 +90,8 @@ function runsAround(
 
 function changesGroups({ task }: Run): boolean {
   if (task.kind === 'verification') return task.movesLeaders;
-  return isBulk(task) || ['leaders', 'evacuation', 'spread', 'peerChange'].includes(task.kind);
+  // A handover creates and deletes streams as it goes, and any server may be chosen for one.
+  return isBulk(task) || isHandover(task) || ['leaders', 'evacuation', 'spread', 'peerChange'].includes(task.kind);
 }
 
 /** When the first run of the server's present maintenance began. `null`: none is under way. */
