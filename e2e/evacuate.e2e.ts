@@ -38,7 +38,7 @@ const create = (name: string, replicas: number, tags: readonly string[] = []) =>
   });
 
 test(
-  'an evacuation can be paused and resumed, and shows what remains and when the server is safe to stop',
+  'an evacuation can be paused and resumed, and shows what remains and the page’s verdict',
   { tag: '@screens' },
   async ({ page }) => {
     test.setTimeout(240_000);
@@ -50,7 +50,7 @@ test(
     await pressEnter(page.getByRole('button', { name: 'Evacuate…' }));
     const dialog = page.getByRole('dialog');
     await expect(page).toHaveURL(/open=evacuation/);
-    await expect(verdict(page)).toHaveAttribute('data-state', 'left');
+    await expect(verdict(page)).toHaveAttribute('data-state', 'prepare');
     await expect(rows(page, 'stays').filter({ hasText: 'PINNED' })).toContainText('az:c');
     await expect(rows(page, 'stays').filter({ hasText: 'WIDE' })).toContainText('already on every other server');
     await expect(rows(page, 'waits').first()).toContainText('ready');
@@ -71,13 +71,14 @@ test(
     await expect(state(page)).toHaveAttribute('data-state', 'ended', { timeout: 120_000 });
     await expect(state(page)).toHaveAttribute('data-waiting', '0');
     await expect(state(page)).toHaveAttribute('data-staying', '2');
-    await expect(verdict(page)).toHaveAttribute('data-state', 'left');
-    await expect(verdict(page)).toContainText('Not yet safe');
+    await expect(verdict(page)).toHaveAttribute('data-state', 'prepare');
+    await expect(verdict(page)).toContainText('PINNED');
 
-    // Delete the streams that cannot move, so that the server becomes safe to stop.
+    // Delete the streams that cannot move, so that nothing stops with the server.
     for (const name of ['WIDE', 'PINNED']) await remove(name);
-    await expect(verdict(page)).toHaveAttribute('data-state', 'safe', { timeout: 60_000 });
-    await expect(verdict(page)).toContainText(`Safe to stop ${server}`);
+    await expect.poll(async () => ((await world.cluster.monitor(server, '/jsz')) as Jsz).streams).toBe(0);
+    await expect(verdict(page)).not.toContainText('PINNED', { timeout: 60_000 });
+    await expect(verdict(page)).toContainText(`Prepare ${server} before you stop it`, { timeout: 60_000 });
 
     const jsz = (await world.cluster.monitor(server, '/jsz')) as Jsz;
     expect({ streams: jsz.streams, consumers: jsz.consumers }).toEqual({ streams: 0, consumers: 0 });

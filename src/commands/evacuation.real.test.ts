@@ -111,13 +111,13 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
     };
     const until = (server: ServerName, what: (state: Evacuation) => boolean, text: string, timeoutMs = 60_000) =>
       waitFor(() => Promise.resolve(what(seen(server))), { what: text, timeoutMs });
-    /** There is no verdict while any server has missed the last poll. */
-    const verdictOn = (server: ServerName) => {
+    /** What remains is unknown while any server has missed the last poll. */
+    const remainsOn = (server: ServerName) => {
       const known = () => {
-        const { kind } = seen(server).verdict;
+        const { kind } = seen(server).remains;
         return kind === 'notKnown' ? null : kind;
       };
-      return waitFor(known, { what: `a verdict on ${server}` });
+      return waitFor(known, { what: `what remains on ${server}` });
     };
     const ended = async (kind: string, timeoutMs = 60_000) => {
       const isOver = (state: string | undefined) =>
@@ -125,7 +125,7 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
       const [run] = await runs.until(([one]) => isOver(one?.state.kind), `an end, ${kind}`, timeoutMs);
       if (run?.state.kind !== kind || run.failed.length > 0) throw new Error(JSON.stringify(run));
     };
-    return { page, ask, begun, seen, verdictOn, until, ended, runs };
+    return { page, ask, begun, seen, remainsOn, until, ended, runs };
   }
 
   /** The server with the most replicas, as reported by the servers themselves. */
@@ -150,7 +150,7 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
 
   it('evacuates the meta leader under traffic, with a pause, without losing an acknowledged message', async () => {
     const server = serverName(await cluster.waitForMetaLeader());
-    const { ask, begun, until, ended, seen, runs, verdictOn } = await connected();
+    const { ask, begun, until, ended, seen, runs, remainsOn } = await connected();
     const writers = await startWriters(
       cluster,
       streams.map(({ name }) => name),
@@ -160,7 +160,7 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
       expect(seen(server).rows.length).toBeGreaterThan(size / 4);
       await until(
         server,
-        ({ verdict }) => verdict.kind === 'left' && verdict.leadsMeta,
+        ({ remains }) => remains.kind === 'left' && remains.leadsMeta,
         'that it leads the meta group',
       );
       await begun(start(server));
@@ -172,10 +172,10 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
         'the end of what was begun',
       );
       await runs.until(([one]) => one?.state.kind === 'paused', 'the pause', 60_000);
-      expect(await verdictOn(server)).toBe('left');
+      expect(await remainsOn(server)).toBe('left');
       await begun(start(server));
       await ended('ended', 300_000);
-      await until(server, ({ verdict }) => verdict.kind === 'safe', 'that it is safe to stop');
+      await until(server, ({ remains }) => remains.kind === 'nothing', 'that nothing remains');
       await expectEmpty(server);
       const lost = await writers.lost();
       console.log(`${line}: ${String(writers.acknowledged())} acknowledged, ${String(lost.length)} lost`);
@@ -197,12 +197,12 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
     // The lock is released once the work started by the first page has finished.
     await waitFor(async () => (await second.ask(start(server))) === null, { what: 'the lock', timeoutMs: 60_000 });
     await second.ended('ended', 300_000);
-    await second.until(server, ({ verdict }) => verdict.kind === 'safe', 'that it is safe to stop');
+    await second.until(server, ({ remains }) => remains.kind === 'nothing', 'that nothing remains');
     await expectEmpty(server);
   }, 400_000);
 
   it('cancels running moves', async () => {
-    const { ask, begun, until, ended, seen, verdictOn } = await connected();
+    const { ask, begun, until, ended, seen, remainsOn } = await connected();
     const server = await fullest();
     const before = await holders();
     await begun(start(server));
@@ -210,7 +210,7 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
     expect(await ask({ kind: 'cancel', server, domain: hub })).toBeNull();
     await ended('cancelled');
     expect(seen(server).rows.filter(({ phase }) => phase.kind === 'moves')).toEqual([]);
-    expect(await verdictOn(server)).toBe('left');
+    expect(await remainsOn(server)).toBe('left');
     // A server keeps listing a dropped replica for a moment.
     const settled = async () => {
       const held = await holders();
@@ -255,7 +255,7 @@ describeLines('2.14', '2.10')('evacuating one of five %s servers', (line) => {
       return;
     }
     await ended('ended', 120_000);
-    await until(server, ({ verdict }) => verdict.kind === 'safe', 'that it is safe to stop');
+    await until(server, ({ remains }) => remains.kind === 'nothing', 'that nothing remains');
     await expectEmpty(server);
   }, 200_000);
 });

@@ -44,20 +44,20 @@ async function session(isReadOnly = false, earlier: EvacuationRun | null = null)
     expect(what()).toBe(true);
   };
   const becomes = (kind: string) => until(() => driver.run?.state.kind === kind);
-  const verdict = () => evacuation(evacuationClusterOf(base.model()), server, hub, driver.run).verdict;
-  return { ...base, driver, move, until, becomes, verdict };
+  const remains = () => evacuation(evacuationClusterOf(base.model()), server, hub, driver.run).remains;
+  return { ...base, driver, move, until, becomes, remains };
 }
 
 describe('the evacuation runner', () => {
   it('moves each stream once through the action pipeline, then finishes', async () => {
-    const { driver, answerWith, move, becomes, changes, until, verdict } = await session();
+    const { driver, answerWith, move, becomes, changes, until, remains } = await session();
     answerWith(accepted, move);
     expect(await driver.ask(start)).toBeNull();
     await becomes('ended');
     const names = ['S', 'A', 'B', 'C'].map((name) => `APP.$JS.API.STREAM.PEER.EVACUATE.${name}`);
     expect([...changes].sort()).toEqual(names.sort());
     expect(driver.run?.streams).toHaveLength(4);
-    await until(() => verdict().kind === 'safe');
+    await until(() => remains().kind === 'nothing');
   });
 
   it('allows another peer change as soon as it has ended', async () => {

@@ -136,7 +136,7 @@ describeLines('2.10')('checklists on five %s servers', (line) => {
     await waitFor(leadersAreGone, { what: 'that it leads nothing', timeoutMs: 60_000 });
     expect(listOf(server).steps.find(({ id }) => id === 'copies')).toMatchObject({
       state: unlocked,
-      verdict: { kind: 'left', singleReplicas: 1 },
+      remains: { kind: 'left', singleReplicas: 1 },
     });
 
     const begin = { kind: 'start', server, domain: hub, pace: 'paced' } as const;

@@ -1,6 +1,9 @@
 import type { ConsumerModel, MetaGroup, ServerModel } from '../domain/cluster/model/cluster-model';
 import { isNotResponding } from '../domain/cluster/model/presence';
 import { isStuck } from '../domain/cluster/raft/leadership';
+import { literal } from '../text/literal';
+import { Notice } from '../ui/notice';
+import { useTranslation } from '../ui/translate';
 import { useNow } from '../ui/use-now';
 import { MaintenanceLink } from './maintenance/links';
 import { ConsumerLinks } from './account/links';
@@ -44,11 +47,19 @@ export function ConsumerActions({ consumer }: { readonly consumer: ConsumerModel
 
 /** Actions for a server. */
 export function ServerActions({ server }: { readonly server: ServerModel }) {
+  const { t } = useTranslation();
   const isResponding = server.presence.kind === 'answering';
+  const verdict = (
+    <Notice
+      tone="unknown"
+      title={t('evacuate:seeMaintenance', { server: literal(server.name) })}
+      actions={<MaintenanceLink server={server.name} />}
+    />
+  );
   return (
     <>
       {/* Only shows an evacuation that is running, or that the URL opens. */}
-      <ServerEvacuation server={server} offered={false} />
+      <ServerEvacuation server={server} offered={false} verdict={verdict} />
       {isNotResponding(server.presence) && <ReplaceLink server={server.name} isNamed={false} />}
       {server.jetstream !== false && <MaintenanceLink server={server.name} />}
       {isResponding && <CommandButton command={{ kind: 'serverReload', server: server.name }} name={server.name} />}

@@ -17,7 +17,7 @@ import type {
   VerifiedResult,
 } from '../domain/actions/commands/command';
 import type { RefusalReason } from '../domain/actions/commands/refusal';
-import type { EvacuationPhase, EvacuationRunState, EvacuationVerdict } from '../domain/actions/evacuation/evacuation';
+import type { EvacuationPhase, EvacuationRunState, Remains } from '../domain/actions/evacuation/evacuation';
 import type { RememberedStream } from '../domain/cluster/inventory/inventory';
 import type { CopyState } from '../domain/cluster/balance/copies/copy-balance';
 import type { CellState } from '../domain/cluster/placement/cell';
@@ -26,6 +26,7 @@ import type { Shapes } from '../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamFields } from '../domain/config/stream/fields';
 import type { StreamState } from '../domain/replies/jsz';
+import type { verdictOf } from '../flows/maintenance/verdict';
 import type { KeptDraft } from '../state/stored/saved-drafts';
 import type { Tone } from '../ui/tone';
 import released from './first-release/names.json';
@@ -49,7 +50,7 @@ interface Today {
   Command: Names<Command>;
   EvacuationPhase: EvacuationPhase['kind'];
   EvacuationState: EvacuationRunState['kind'];
-  EvacuationVerdict: EvacuationVerdict['kind'];
+  EvacuationVerdict: Remains['kind'] | ReturnType<typeof verdictOf>['kind'];
   FeedState: Names<CopyState>;
   GivenUp: Names<AcceptedLoss>;
   JobEnd: JobEnd['kind'];

@@ -39,6 +39,18 @@ describe('the ticks of a maintenance', () => {
   });
 });
 
+it('the evacuation of an empty server does not call it safe to stop while the meta group needs its vote', async () => {
+  const cluster = threeServers();
+  await openConsole(code, cluster, `${maintenance}?mode=offline&open=evacuation`);
+  const inDialog = () => screen.getByTestId('evacuation-verdict');
+  await reach('prepare');
+  nodeOf(cluster, 'n2').up = false;
+  await reach('wait');
+  await until(() => expect(verdict().textContent).toContain('n2 is not responding'));
+  expect(inDialog().textContent).toContain('Do not stop n3 yet');
+  expect(inDialog().textContent).toContain('n2 is not responding');
+});
+
 describe('the mute of a maintenance that was left', () => {
   /** In Servers that is the row's. A notice for narrow screens comes first. */
   const lastMute = () => screen.getAllByTestId('server-mute').at(-1)!;

@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { lazy, Suspense } from 'react';
+import { lazy, Suspense, type ReactNode } from 'react';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { useRow } from '../../state/engine/use-topic';
 import { searchChoice, usePageSearch } from '../../state/use-page-search';
@@ -15,11 +15,12 @@ export interface ServerEvacuationProps {
   readonly server: ServerModel;
   /** `false` hides the button unless an evacuation is running. An open dialog stays open. */
   readonly offered: boolean;
+  readonly verdict: ReactNode;
   readonly onOpen?: () => void;
 }
 
 /** Opens a server's evacuation plan or progress. The dialog has a URL so that the user can return to it. */
-export function ServerEvacuation({ server, offered, onOpen }: ServerEvacuationProps) {
+export function ServerEvacuation({ server, offered, verdict, onOpen }: ServerEvacuationProps) {
   const { t } = useTranslation();
   const [{ open }, set] = usePageSearch(search);
   const run = useRow('evacuation');
@@ -40,7 +41,12 @@ export function ServerEvacuation({ server, offered, onOpen }: ServerEvacuationPr
       )}
       {open === 'evacuation' && (
         <Suspense>
-          <EvacuationDialog server={server.name} domain={server.domain} onClose={() => set({ open: '' })} />
+          <EvacuationDialog
+            server={server.name}
+            domain={server.domain}
+            verdict={verdict}
+            onClose={() => set({ open: '' })}
+          />
         </Suspense>
       )}
     </>

@@ -36,7 +36,7 @@ export function EvacuationControls({ place, cluster, known, run, onAsk }: Evacua
       {state === 'running' && run?.pace === 'paced' && (
         <Button onClick={() => onAsk('pause')}>{t('evacuate:pause')}</Button>
       )}
-      {!isDriven && known.verdict.kind !== 'safe' && (
+      {!isDriven && known.remains.kind !== 'nothing' && (
         <Button look="primary" {...(refused === null ? {} : { refused })} onClick={() => onAsk('start')}>
           {t(isResume ? 'evacuate:resume' : 'evacuate:start')}
         </Button>
@@ -50,12 +50,12 @@ function describeRefusal(
   t: Translate,
   { domain }: EvacuationControlsProps['place'],
   cluster: EvacuationCluster,
-  { rows, verdict }: Evacuation,
+  { rows, remains }: Evacuation,
   nameOf: (account: string) => string,
 ): string | null {
   const alarm = alarmBeforeStart(cluster, domain, rows);
   if (alarm !== null) return describeEvacuationAlarm(t, alarm, nameOf);
-  const leads = verdict.kind === 'left' && verdict.leadsMeta;
+  const leads = remains.kind === 'left' && remains.leadsMeta;
   const open = rows.some(({ phase }) => ['waits', 'moves', 'fills'].includes(phase.kind)) || leads;
   return open ? null : t('evacuate:nothing');
 }

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { useMemo, useState, type ReactNode } from 'react';
 import type { EvacuationPace, EvacuationRequest } from '../../domain/actions/evacuation/evacuation';
 import { evacuation } from '../../domain/actions/evacuation/plan';
 import type { DomainName, ServerName } from '../../domain/base/ids';
@@ -13,13 +13,15 @@ import { Notice } from '../../ui/notice';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
 import { EvacuationControls } from './evacuation-controls';
-import { BeforeStart, Progress, VerdictView } from './evacuation-parts';
+import { BeforeStart, Progress } from './evacuation-parts';
 import { EvacuationTable } from './evacuation-table';
 import { alarmBeforeStart, describeEvacuationAlarm } from './evacuation-text';
 
 export interface EvacuationDialogProps {
   readonly server: ServerName;
   readonly domain: DomainName;
+  /** Whether the server is safe to stop, as the Maintenance page says it, or a link to that page. */
+  readonly verdict: ReactNode;
   readonly onClose: () => void;
 }
 
@@ -27,7 +29,7 @@ export interface EvacuationDialogProps {
  * Shows an evacuation's plan, its progress, and whether the server can be stopped. Closing the dialog does not stop the
  * evacuation.
  */
-export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogProps) {
+export function EvacuationDialog({ server, domain, verdict, onClose }: EvacuationDialogProps) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
   const cluster = useEvacuationCluster();
@@ -36,7 +38,7 @@ export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogPr
   const known = useMemo(() => cluster && evacuation(cluster, server, domain, run), [cluster, server, domain, run]);
   const [pace, setPace] = useState<EvacuationPace>('paced');
   const [refused, setRefused] = useState<EvacuationAnswer | null>(null);
-  const isPending = cluster !== null && known !== null && run === null && known.verdict.kind !== 'safe';
+  const isPending = cluster !== null && known !== null && run === null && known.remains.kind !== 'nothing';
   const obstacle = isPending ? alarmBeforeStart(cluster, domain, known.rows) : null;
   const engine = useEngine();
   const ask = async (kind: EvacuationRequest['kind']) => {
@@ -74,7 +76,7 @@ export function EvacuationDialog({ server, domain, onClose }: EvacuationDialogPr
         </Notice>
       ) : (
         <div className="@container flex flex-col gap-4">
-          <VerdictView server={server} known={known} run={run} />
+          {verdict}
           {refused !== null && (
             <Notice tone="warn" title={t('evacuate:refused')} announce>
               {describeEvacuationAlarm(t, refused, nameOf)}

@@ -14,35 +14,13 @@ import { literal } from '../../text/literal';
 import { Bar } from '../../ui/bar';
 import { Notice } from '../../ui/notice';
 import { Segmented } from '../../ui/segmented';
-import type { Tone } from '../../ui/tone';
 import { useTranslation } from '../../ui/translate';
 import { StreamsAtRisk, StreamsOnDetour } from '../copy-risk-notices';
-import { countByPhase, describeEvacuationAlarm, describeRemaining } from './evacuation-text';
+import { countByPhase, describeEvacuationAlarm } from './evacuation-text';
 
 interface KnownProps {
   readonly known: Evacuation;
   readonly run: EvacuationRun | null;
-}
-
-/** The key result: whether the server can be stopped safely. */
-export function VerdictView({ server, known: { verdict }, run }: KnownProps & { readonly server: ServerName }) {
-  const { t } = useTranslation();
-  const name = { server: literal(server) };
-  const body =
-    verdict.kind === 'left'
-      ? describeRemaining(t, verdict)
-      : t(verdict.kind === 'safe' ? 'evacuate:safeBody' : 'evacuate:unknownBody', name);
-  const tone: Tone = verdict.kind === 'safe' ? 'ok' : verdict.kind === 'notKnown' ? 'unknown' : 'warn';
-  return (
-    <div data-testid="evacuation-verdict" data-state={verdict.kind}>
-      <Notice
-        tone={tone === 'warn' && run?.state.kind === 'running' ? 'busy' : tone}
-        title={t(`evacuate:${verdict.kind}`, name)}
-      >
-        {body}
-      </Notice>
-    </div>
-  );
 }
 
 /** Shows the progress and the reason for any halt. */
@@ -105,7 +83,7 @@ interface BeforeStartProps {
 }
 
 /** Explains what will be done and offers the choice of pace. */
-export function BeforeStart({ server, cluster, known: { rows, verdict }, pace, onPace }: BeforeStartProps) {
+export function BeforeStart({ server, cluster, known: { rows, remains }, pace, onPace }: BeforeStartProps) {
   const { t } = useTranslation();
   const fits = rows.length > 0 && rows.every(({ phase, detour }) => phase.kind === 'waits' && detour === undefined);
   const offersAll =
@@ -116,7 +94,7 @@ export function BeforeStart({ server, cluster, known: { rows, verdict }, pace, o
   return (
     <div className="flex flex-col gap-2 text-text-2">
       <p>{t('evacuate:lead', { server: literal(server), count: maxConcurrentMoves })}</p>
-      {verdict.kind === 'left' && verdict.leadsMeta && <p>{t('evacuate:metaFirst')}</p>}
+      {remains.kind === 'left' && remains.leadsMeta && <p>{t('evacuate:metaFirst')}</p>}
       {offersAll && (
         <Segmented
           label={t('evacuate:pace')}

@@ -3,7 +3,7 @@ import type {
   EvacuationCluster,
   EvacuationPhase,
   EvacuationRow,
-  EvacuationVerdict,
+  Remains,
 } from '../../domain/actions/evacuation/evacuation';
 import { alarmIn } from '../../domain/actions/evacuation/next-step';
 import { isCopyRisk } from '../../domain/actions/preconditions/copy-risk';
@@ -84,9 +84,9 @@ function streamText(key: StreamKey, nameOf: (account: string) => string): string
 }
 
 /** Lists what remains on the server; `null` if nothing is known to remain. */
-export function describeRemaining(t: Translate, verdict: EvacuationVerdict): string | null {
-  if (verdict.kind !== 'left') return null;
-  const { replicas, singleReplicas, leads, consumers, leadsMeta, filling } = verdict;
+export function describeRemaining(t: Translate, remains: Remains): string | null {
+  if (remains.kind !== 'left') return null;
+  const { replicas, singleReplicas, leads, consumers, leadsMeta, filling } = remains;
   const counted = { copies: replicas, onlyCopies: singleReplicas, leads, consumers, filling } as const;
   const parts = (['copies', 'onlyCopies', 'leads', 'consumers', 'filling'] as const).flatMap((key) =>
     counted[key] > 0 ? [t(`evacuate:leftover.${key}`, { count: counted[key] })] : [],

@@ -102,9 +102,9 @@ function describeLeadersStep(
   ];
 }
 
-function describeReplicasStep(t: Translate, { verdict, moving, staying }: StepOf<'copies'>): readonly string[] {
-  if (verdict.kind === 'notKnown') return [t('maintenance:unknown')];
-  const left = describeRemaining(t, verdict);
+function describeReplicasStep(t: Translate, { remains, moving, staying }: StepOf<'copies'>): readonly string[] {
+  if (remains.kind === 'notKnown') return [t('maintenance:unknown')];
+  const left = describeRemaining(t, remains);
   return [
     ...(left === null ? [] : [withLabel(t('maintenance:replicas.remaining'), left)]),
     ...(moving > 0 ? [t('maintenance:replicas.moving', { count: moving })] : []),

@@ -22,6 +22,17 @@ export function CurrentStep({ state, name }: { readonly state: MaintenanceState;
   const risk = state.decision?.startRisk;
   const warning = risk && state.choices.mode !== 'remove' ? describeFinding(t, risk) : null;
   const heading = kind === 'safe' && warning !== null ? 'renew' : kind;
+  const headingTone = heading === 'renew' ? 'warn' : tone;
+  const title = t(`maintenance:verdict.${heading}`, { server });
+  const inDialog = (
+    <div data-testid="evacuation-verdict" data-state={heading}>
+      <Notice tone={headingTone} title={title}>
+        {sentences.map((sentence) => (
+          <p key={sentence}>{sentence}</p>
+        ))}
+      </Notice>
+    </div>
+  );
   return (
     <section
       data-testid="maintenance-verdict"
@@ -37,8 +48,8 @@ export function CurrentStep({ state, name }: { readonly state: MaintenanceState;
             heading === 'safe' && '@3xl:text-[3.5rem] @3xl:leading-16',
           )}
         >
-          <Mark tone={heading === 'renew' ? 'warn' : tone} size={heading === 'safe' ? 40 : 24} />
-          {t(`maintenance:verdict.${heading}`, { server })}
+          <Mark tone={headingTone} size={heading === 'safe' ? 40 : 24} />
+          {title}
         </h2>
         {warning !== null && (
           <Notice tone="warn" title={<span className="wrap-anywhere">{warning.title}</span>}>
@@ -55,7 +66,7 @@ export function CurrentStep({ state, name }: { readonly state: MaintenanceState;
           </p>
         ))}
         {task !== null && name !== null && <HostStep task={task} server={name} mode={state.choices.mode} />}
-        <StepControls state={state} />
+        <StepControls state={state} verdict={inDialog} />
       </div>
       {kind === 'safe' && (
         <p className="flex flex-wrap items-center gap-2 border-t border-line px-3 py-2.5">

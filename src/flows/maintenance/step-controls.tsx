@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useState, type ReactNode } from 'react';
 import { isHeldBy, pageHolder } from '../../domain/actions/maintenance/stop-grant';
 import { isSameTask, phaseOfRun } from '../../domain/runs/run';
 import { controlRun, useRuns } from '../../state/actions/use-runs';
@@ -19,8 +19,14 @@ import { CancelGrant } from './cancel-grant';
 import type { MaintenanceState } from './use-maintenance';
 import { useStepsInProgress } from './use-steps-in-progress';
 
+interface StepControlsProps {
+  readonly state: MaintenanceState;
+  /** For the evacuation's dialog, which covers the page's. */
+  readonly verdict: ReactNode;
+}
+
 /** The current step's buttons. Those with a dialog stay mounted, so that it can show its outcome. */
-export function StepControls({ state }: { readonly state: MaintenanceState }) {
+export function StepControls({ state, verdict }: StepControlsProps) {
   const { t } = useTranslation();
   const { current, server, impact, balance, inaccessible } = state;
   const away = useLeaderPlan(server?.name ?? null);
@@ -116,7 +122,7 @@ export function StepControls({ state }: { readonly state: MaintenanceState }) {
               offered={(id === 'impact' || id === 'leaders') && count > 0}
               onOpen={state.begin}
             />
-            <ServerEvacuation server={server} offered={id === 'copies'} onOpen={state.begin} />
+            <ServerEvacuation server={server} offered={id === 'copies'} verdict={verdict} onOpen={state.begin} />
             <CommandButton
               command={id === 'meta' ? { kind: 'metaStepDown', domain: server.domain, preferred: null } : null}
               name={server.domain}

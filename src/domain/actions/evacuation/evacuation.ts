@@ -70,9 +70,9 @@ export interface EvacuationRow {
   readonly candidates: readonly ServerName[];
 }
 
-/** Whether a server can be stopped without loss, and what prevents it. */
-export type EvacuationVerdict =
-  | { readonly kind: 'safe' }
+/** What an evacuation has yet to take off a server. */
+export type Remains =
+  | { readonly kind: 'nothing' }
   /** The server is not responding, or has not reported its contents. */
   | { readonly kind: 'notKnown' }
   | {
@@ -91,7 +91,7 @@ export type EvacuationVerdict =
 /** The current state of an evacuation. */
 export interface Evacuation {
   readonly rows: readonly EvacuationRow[];
-  readonly verdict: EvacuationVerdict;
+  readonly remains: Remains;
 }
 
 /** A condition that stops an evacuation automatically, or keeps it from starting. */

@@ -210,10 +210,10 @@ describe('a complete evacuation', () => {
         );
         expect(changing.length).toBeLessThanOrEqual(maxConcurrentMoves);
       }
-      const { rows, verdict } = evacuationIn(modelOf(servers.cluster.poll(0), 100), run);
+      const { rows, remains } = evacuationIn(modelOf(servers.cluster.poll(0), 100), run);
       const kinds = new Set(rows.map(({ phase }) => phase.kind));
       expect([...kinds].every((kind) => kind === 'gone' || kind === 'stays')).toBe(true);
-      expect(verdict.kind).toBe(kinds.has('stays') ? 'left' : 'safe');
+      expect(remains.kind).toBe(kinds.has('stays') ? 'left' : 'nothing');
       for (const { stream } of rows) expect(stream.replicas).toHaveLength(stream.configuredReplicas!);
     },
   );

@@ -21,7 +21,7 @@ const withConfig = (stream: StreamModel, change: Partial<NonNullable<StreamModel
 
 describe('an evacuation plan', () => {
   it('has a row with candidate targets for each stream on the server', () => {
-    const { rows, verdict } = evacuationOf(
+    const { rows, remains } = evacuationOf(
       five
         .withStream('THREE', ['n1', 'n2', 'n3'], { config: true })
         .withStream('ONE', ['n1'], { config: true })
@@ -31,7 +31,7 @@ describe('an evacuation plan', () => {
       ['THREE', ['n5', 'n4'], true, { kind: 'waits', why: 'turn' }],
       ['ONE', ['n4', 'n2', 'n3', 'n5'], true, { kind: 'waits', why: 'turn' }],
     ]);
-    expect(verdict).toEqual({
+    expect(remains).toEqual({
       kind: 'left',
       replicas: 2,
       singleReplicas: 1,
@@ -172,12 +172,12 @@ describe('a running evacuation', () => {
       positions: { n4: 25 },
       rows: { n4: behind },
     });
-    const { rows, verdict } = evacuationOf(filling, run);
+    const { rows, remains } = evacuationOf(filling, run);
     expect(rows[0]?.phase).toEqual({ kind: 'fills', filling: { server: 'n4', share: 0.25, left: null } });
-    expect(verdict).toMatchObject({ kind: 'left', replicas: 0, filling: 1 });
+    expect(remains).toMatchObject({ kind: 'left', replicas: 0, filling: 1 });
     const done = evacuationOf(filling.changeStream('S', { positions: {}, rows: {} }), run);
     expect(done.rows[0]?.phase).toEqual({ kind: 'gone' });
-    expect(done.verdict).toEqual({ kind: 'safe' });
+    expect(done.remains).toEqual({ kind: 'nothing' });
   });
 
   it('shows sent moves as moving, and failed ones with their outcome', () => {

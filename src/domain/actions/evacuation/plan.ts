@@ -14,7 +14,7 @@ import type {
   WaitReason,
 } from './evacuation';
 import { ReplicaPlacer } from './replica-placer';
-import { evacuationVerdict } from './verdict';
+import { remainsOn } from './remains';
 
 /**
  * The plan or progress of a server's evacuation: one row per stream that has a replica there, or had one at the start.
@@ -35,7 +35,7 @@ export function evacuation(
     if (replica) rows.push(rowHere(stream, server, run, { placer, risks }));
     else if (began.has(stream.key)) rows.push({ stream, phase: phaseGone(stream, run), leads: false, candidates: [] });
   }
-  return { rows, verdict: evacuationVerdict(cluster, server, rows) };
+  return { rows, remains: remainsOn(cluster, server, rows) };
 }
 
 /** The streams that stay on the server because moving them could lose messages. */

@@ -4,7 +4,7 @@ import type { Finding } from '../../cluster/diagnosis/finding';
 import type { ConsumerModel, Presence, StreamModel } from '../../cluster/model/cluster-model';
 import type { Cut } from '../../cluster/model/usable-votes';
 import type { Quorum } from '../../cluster/raft/quorum';
-import type { EvacuationVerdict } from '../evacuation/evacuation';
+import type { Remains } from '../evacuation/evacuation';
 import type { StopGrant } from './stop-grant';
 
 /**
@@ -104,7 +104,7 @@ export type ChecklistStep =
   | {
       readonly id: 'copies';
       readonly state: ChecklistStepState;
-      readonly verdict: EvacuationVerdict;
+      readonly remains: Remains;
       /** Streams whose replicas are being moved. */
       readonly moving: number;
       /** Streams that no other server can take. */

@@ -98,7 +98,7 @@ describe('the decommission checklist', () => {
   it('does not offer removal while a stream still lists a replica on the server', () => {
     const early = gone(full, full.changeStream('THREE', { leader: 'n2' }));
     expect(states(early)).toMatchObject({ copies: 'blocked', stop: 'done', remove: 'locked' });
-    expect(step('copies', early).verdict).toEqual({ kind: 'notKnown' });
+    expect(step('copies', early).remains).toEqual({ kind: 'notKnown' });
   });
 
   it('does not consider a dead, never-seen server empty while unreported streams may exist', () => {

@@ -2,7 +2,7 @@ import { domainName, type ServerName } from '../../base/ids';
 import type { MetaGroup, ServerModel } from '../../cluster/model/cluster-model';
 import { isInService, isNotResponding } from '../../cluster/model/presence';
 import { peerIdOf } from '../../cluster/raft/peer-id';
-import type { EvacuationCluster, EvacuationRow, EvacuationRun, EvacuationVerdict } from '../evacuation/evacuation';
+import type { EvacuationCluster, EvacuationRow, EvacuationRun, Remains } from '../evacuation/evacuation';
 import { evacuation } from '../evacuation/plan';
 import { hasUnlocatedReplicas } from '../rules/server-loss';
 import { mayHoldUnloaded } from '../rules/unloaded-accounts';
@@ -85,7 +85,7 @@ function stepsAfterRemoval(
   return [
     { id: 'ready', state: earlier, blockers: [] },
     { id: 'leaders', state: earlier, streams: 0, staying: 0, inaccessible: [], leadsMeta: false },
-    { id: 'copies', state: earlier, verdict: { kind: 'notKnown' }, moving: 0, staying: 0 },
+    { id: 'copies', state: earlier, remains: { kind: 'notKnown' }, moving: 0, staying: 0 },
     { id: 'meta', state: earlier },
     { id: 'stop', state, presence },
     { id: 'remove', state, quorum: meta?.quorum ?? null },
@@ -98,7 +98,7 @@ interface DecommissionFacts {
   readonly server: ServerModel;
   readonly meta: MetaGroup | undefined;
   readonly rows: readonly EvacuationRow[];
-  readonly verdict: EvacuationVerdict;
+  readonly remains: Remains;
 }
 
 /** Not checked once the server has been stopped or removed. */
@@ -111,20 +111,20 @@ function readyStep({ cluster, server, meta, rows }: DecommissionFacts): Checklis
 }
 
 /** Uses the server's own report while it responds; otherwise its last report and those of the leaders. */
-function replicasStep({ cluster, server, rows, verdict }: DecommissionFacts): ChecklistStep {
+function replicasStep({ cluster, server, rows, remains }: DecommissionFacts): ChecklistStep {
   const moving = rows.filter(isMoving).length;
   const staying = rows.filter(({ phase }) => phase.kind === 'stays' || phase.kind === 'failed').length;
   const isOff = server.presence.kind !== 'answering';
   const left = rows.filter(({ phase }) => phase.kind !== 'gone').length;
   const isAnyLeft = left > 0;
   const hidden = isOff && !isAnyLeft && !wasEmpty(server) && isAnyHidden(cluster, server);
-  return { id: 'copies', state: state(), verdict, moving, staying };
+  return { id: 'copies', state: state(), remains, moving, staying };
 
   function state(): ChecklistStepState {
     if (hidden) return 'unknown';
     if (isOff) return isAnyLeft ? 'blocked' : 'done';
-    if (verdict.kind === 'notKnown') return 'unknown';
-    if (verdict.kind === 'safe' || verdict.replicas + verdict.leads + verdict.consumers + verdict.filling === 0)
+    if (remains.kind === 'notKnown') return 'unknown';
+    if (remains.kind === 'nothing' || remains.replicas + remains.leads + remains.consumers + remains.filling === 0)
       return 'done';
     if (moving > 0) return 'busy';
     return staying > 0 && staying === left ? 'blocked' : 'open';

@@ -1,4 +1,4 @@
-/** Evacuating a server: the plan, its progress, and whether the server is safe to stop. */
+/** Evacuating a server: the plan and its progress. */
 export default {
   open: 'Evacuate…',
   running: 'Evacuating…',
@@ -10,10 +10,7 @@ export default {
   allAtOnceLead:
     'A single request moves all replicas at once. The servers run the evacuation themselves, so it cannot be paused. Running moves can be cancelled.',
   metaFirst: 'This server is the meta leader, so it steps down first.',
-  safe: 'Safe to stop {{server}}',
-  safeBody:
-    'The server holds no stream or consumer replicas and no leaders, and another server is the meta leader. Stop it soon, because new streams can still be placed on it. If it will not return, remove it from the meta group once it has stopped.',
-  left: 'Not yet safe to stop {{server}}',
+  seeMaintenance: 'Its Maintenance page says whether {{server}} is safe to stop.',
   leftover: {
     copies_one: '{{count}} stream replica',
     copies_other: '{{count}} stream replicas',
@@ -27,8 +24,6 @@ export default {
     filling_one: '{{count}} new replica catching up on another server',
     filling_other: '{{count}} new replicas catching up on other servers',
   },
-  notKnown: 'The replicas on {{server}} are unknown',
-  unknownBody: 'The server is not responding or has not reported yet. Do not assume that it is safe to stop.',
   blocked_one: '{{count}} stream cannot be moved: no other server is eligible for its replica.',
   blocked_other: '{{count}} streams cannot be moved: no other server is eligible for their replicas.',
   blockedBody:

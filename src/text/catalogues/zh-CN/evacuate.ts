@@ -6,10 +6,7 @@ export default {
     '{{server}} 上的每个副本都会在其他服务器上重建，新副本同步后再从此处移除。每次最多迁移 {{count}} 个流，每个流在迁移前后都会检查。期间流保持可用。',
   allAtOnceLead: '通过一个请求同时迁移所有副本。迁空由服务器自行执行，因此无法暂停，但可以取消进行中的迁移。',
   metaFirst: '此服务器是元数据组领导者，因此会先让位。',
-  safe: '可以安全停止 {{server}}',
-  safeBody:
-    '此服务器上没有流或消费者的副本，也没有领导者，元数据组领导者是另一台服务器。新的流仍可能被放置到它上面，请尽快停止。如果不再使用，请在停止后将其从元数据组中移除。',
-  left: '尚不能安全停止 {{server}}',
+  seeMaintenance: '{{server}} 是否可以安全停止，请查看其维护页面。',
   leftover: {
     copies_other: '{{count}} 个流副本',
     onlyCopies_other: '{{count}} 个流的唯一副本',
@@ -18,8 +15,6 @@ export default {
     leadsMeta: '元数据组领导者',
     filling_other: '其他服务器上有 {{count}} 个新副本正在追赶',
   },
-  notKnown: '{{server}} 上的副本未知',
-  unknownBody: '服务器无响应或尚未报告。请勿认定它可以安全停止。',
   blocked_other: '{{count}} 个流无法迁移：没有其他服务器符合放置其副本的条件。',
   blockedBody: '请先添加服务器、释放存储空间、更改这些流的放置设置或减少其副本数。',
   pace: '迁移方式',

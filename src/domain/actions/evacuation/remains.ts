@@ -1,15 +1,12 @@
 import type { ServerName } from '../../base/ids';
-import type { EvacuationCluster, EvacuationRow, EvacuationVerdict } from './evacuation';
+import type { EvacuationCluster, EvacuationRow, Remains } from './evacuation';
 
-/**
- * A server is safe to stop only if its own totals show no stream or consumer replicas, and the meta leader is another
- * server.
- */
-export function evacuationVerdict(
+/** Nothing remains only if the server's own totals show no stream or consumer replicas, and another server is the meta leader. */
+export function remainsOn(
   { link, servers }: Pick<EvacuationCluster, 'link' | 'servers'>,
   name: ServerName,
   rows: readonly EvacuationRow[],
-): EvacuationVerdict {
+): Remains {
   const server = servers.find((one) => one.name === name);
   if (link !== 'live' || server?.presence.kind !== 'answering') return { kind: 'notKnown' };
   const { totals, replicaCount, leads, metaRole } = server;
@@ -24,5 +21,5 @@ export function evacuationVerdict(
     filling: rows.filter(({ phase }) => phase.kind === 'fills').length,
   };
   const nothing = left.replicas + left.leads + left.consumers + left.filling === 0;
-  return nothing && !left.leadsMeta ? { kind: 'safe' } : { kind: 'left', ...left };
+  return nothing && !left.leadsMeta ? { kind: 'nothing' } : { kind: 'left', ...left };
 }

@@ -8,20 +8,20 @@ import { evacuation } from './plan';
 const { cluster } = evacuationOf(
   aCluster().withServers('n2', 'n1', 'n3', 'n4').withStream('S', ['n2', 'n3', 'n4'], { config: true }),
 );
-const verdict = (of: EvacuationCluster) => evacuation(of, serverName('n1'), domainName(''), null).verdict;
+const remains = (of: EvacuationCluster) => evacuation(of, serverName('n1'), domainName(''), null).remains;
 const n1 = cluster.servers.find(({ name }) => name === serverName('n1'))!;
 
 describe('stopping a server', () => {
-  it('is safe when it holds nothing and leads nothing', () => {
-    expect(verdict(cluster)).toEqual({ kind: 'safe' });
+  it('is empty when it holds nothing and leads nothing', () => {
+    expect(remains(cluster)).toEqual({ kind: 'nothing' });
   });
 
-  it('is not safe while it is the meta leader, or counts a replica or consumer that no other server knows of', () => {
-    expect(verdict(changed(cluster, { n1: { metaRole: 'leader' } }))).toMatchObject({ kind: 'left', leadsMeta: true });
+  it('is not empty while it is the meta leader, or counts a replica or consumer that no other server knows of', () => {
+    expect(remains(changed(cluster, { n1: { metaRole: 'leader' } }))).toMatchObject({ kind: 'left', leadsMeta: true });
     const totals = (change: object) => changed(cluster, { n1: { totals: { ...n1.totals!, ...change } } });
-    expect(verdict(totals({ consumers: 2 }))).toMatchObject({ kind: 'left', consumers: 2 });
-    expect(verdict(totals({ streams: 1 }))).toMatchObject({ kind: 'left', replicas: 1 });
-    expect(verdict(changed(cluster, { n1: { leads: 1 } }))).toMatchObject({ kind: 'left', leads: 1 });
+    expect(remains(totals({ consumers: 2 }))).toMatchObject({ kind: 'left', consumers: 2 });
+    expect(remains(totals({ streams: 1 }))).toMatchObject({ kind: 'left', replicas: 1 });
+    expect(remains(changed(cluster, { n1: { leads: 1 } }))).toMatchObject({ kind: 'left', leads: 1 });
   });
 
   it.each([
@@ -30,7 +30,7 @@ describe('stopping a server', () => {
     ['its totals are not known', changed(cluster, { n1: { totals: null } })],
     ['no server reports a meta leader', changed(cluster, { n1: { metaRole: 'unknown' } })],
     ['the link is down', { ...cluster, link: 'reconnecting' as const }],
-  ])('is of unknown safety when %s', (_, of) => {
-    expect(verdict(of)).toEqual({ kind: 'notKnown' });
+  ])('has unknown contents when %s', (_, of) => {
+    expect(remains(of)).toEqual({ kind: 'notKnown' });
   });
 });
