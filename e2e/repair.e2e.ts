@@ -46,15 +46,10 @@ test(
 
     await chooseAction(page, 'Repair…', { timeout: 30_000 });
     const dialog = page.getByRole('dialog');
-    await expect(dialog).toContainText('Back up the stream first');
-    await expect(dialog).toContainText('Available once step 1 is verified.');
+    await expect(dialog).toContainText('scales the stream to R2, and then back to R3');
     await dialog.getByLabel('Confirmation').fill('SHORT');
-    await dialog.getByRole('button', { name: 'Scale to R1' }).click();
-    await expect(page.getByTestId('outcome').first()).toHaveAttribute('data-state', 'verified', { timeout: 40_000 });
-    expect((await copiesOf()).size).toBe(1);
-    await dialog.getByRole('button', { name: 'Scale to R3' }).click({ timeout: 30_000 });
-    await expect(page.getByTestId('outcome')).toHaveCount(2, { timeout: 60_000 });
-    await expect(page.getByTestId('outcome').last()).toHaveAttribute('data-state', 'verified');
+    await dialog.getByRole('button', { name: 'Scale to R2' }).click();
+    await expect(dialog).toContainText('The replicas have been replaced.', { timeout: 90_000 });
     await page.keyboard.press('Escape');
     expect([...(await copiesOf()).values()]).toEqual([20, 20, 20]);
     await expect.poll(() => offeredActions(page), { timeout: 20_000 }).not.toContain('Repair…');

@@ -66,9 +66,17 @@ test('a damaged leader is found, replaced, rebuilt and verified again', { tag: '
   await expect(page.getByTestId('outcome')).toHaveAttribute('data-state', 'verified', patient);
   await page.keyboard.press('Escape');
   await press('Repair…');
+  await expect(dialog).toContainText('The replica on n3 is damaged');
   await dialog.getByLabel('Confirmation').fill('ORDERS');
-  await press('Scale to R1');
-  await press('Scale to R3');
+  await press('Scale to R2');
+  // The servers choose which follower stays.
+  const lastResort = dialog.getByRole('button', { name: 'Scale to R1' });
+  await expect(lastResort.or(dialog.getByText('The replicas have been replaced.'))).toBeVisible(patient);
+  if (await lastResort.isVisible()) {
+    await dialog.getByLabel('Confirmation').fill('ORDERS');
+    await press('Scale to R1');
+  }
+  await expect(dialog).toContainText('The replicas have been replaced.', patient);
   await press('Verify replicas…');
   await press('Verify 1 stream');
   await expect(dialog).toContainText(/Replicas equal.*9 messages were compared/, patient);

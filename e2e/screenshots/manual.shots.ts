@@ -94,7 +94,8 @@ test('the actions of the walk-through, and a damaged replica', async ({ page }) 
   await expect(page.getByTestId('incident-guide')).toBeVisible();
   await save(page, 'replicas-differ');
   await page.getByRole('button', { name: 'Repair…' }).first().click();
-  await expect(dialog).toContainText('R1');
+  await expect(dialog).toContainText('The intact replicas stay.');
+  await expect(dialog).toContainText('Pre-flight checks');
   await save(page, 'repair');
 });
 

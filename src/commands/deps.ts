@@ -8,7 +8,6 @@ import type { LocalMs } from '../domain/base/time';
 import type { Loss } from '../domain/cluster/losses/loss';
 import type { LeaderHistory } from '../domain/cluster/meta/leader-history';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
-import type { Comparisons } from '../domain/cluster/verification/comparison';
 import type { FailureLedger } from '../domain/failures/ledger';
 import type { UserPermissions } from '../domain/replies/servers';
 import type { Run, RunDriver, RunHead } from '../domain/runs/run';
@@ -50,8 +49,6 @@ export interface CommandDeps {
   };
   /** A failed message that is published again by hand is noted here. */
   readonly failures?: () => FailureLedger;
-  /** What verifying replicas has found. */
-  readonly comparisons?: () => Comparisons;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */
   readonly isReadOnly: () => boolean;
   /** The user's permissions as reported by USER.INFO. `null`: unrestricted. */

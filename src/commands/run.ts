@@ -48,8 +48,7 @@ export async function planNow(deps: PipelineDeps, command: Command, maxAge = def
   const now = deps.clock.now();
   const model = deps.model();
   if (!model) return unknown(command, now);
-  const comparisons = deps.comparisons?.();
-  const context = { readOnly: isReadOnly(), level, now, maxAge, apiPrefix, preflight, comparisons, ...facts };
+  const context = { readOnly: isReadOnly(), level, now, maxAge, apiPrefix, preflight, ...facts };
   return withConnection(deps, planCommand(model, command, context));
 }
 

@@ -1,13 +1,23 @@
-import { useState, type ReactNode } from 'react';
+import { useEffect, useState } from 'react';
+import type { Command, Outcome, Plan } from '../domain/actions/commands/command';
 import { CopyRisks, isCrashRisk } from '../domain/actions/preconditions/copy-risk';
+import { damagedOn } from '../domain/actions/preconditions/group';
+import { nextRepairStep, wayRuledOutBy, type RepairWay } from '../domain/actions/rules/repair';
+import { runSteps, type SequencePort } from '../domain/actions/steps/run-steps';
 import type { StreamKey } from '../domain/base/ids';
+import type { StreamModel } from '../domain/cluster/model/cluster-model';
+import type { OpError } from '../domain/session/access/errors';
+import type { Result } from '../lib/result';
+import { useCommand, type CommandCalls } from '../state/actions/use-command';
 import { useCluster, useServers } from '../state/cluster/use-rows';
 import { useStream } from '../state/cluster/use-streams';
-import { useMay } from '../state/sign-in/use-person';
+import { useMay, useMayRun } from '../state/sign-in/use-person';
 import { literal } from '../text/literal';
+import { formatList } from '../text/locale';
 import { Button } from '../ui/button';
 import { Dialog } from '../ui/dialog';
-import { useTranslation } from '../ui/translate';
+import { Notice } from '../ui/notice';
+import { useTranslation, type Translate } from '../ui/translate';
 import { BackupFirst } from './backup-first';
 import { ConfirmCommandButton, OutcomeView, PlanOrPlaceholder, SendingStatus } from './command-run-parts';
 import { ConfirmationFields } from './confirmation-fields';
@@ -23,13 +33,10 @@ export interface RepairDialogProps {
   readonly onClose: () => void;
 }
 
-/**
- * Repairs a stream whose replicas are missing, stuck or different, and do not recover: scales down to the leader's
- * replica, then up again. The second step unlocks once the first is verified. If the dialog is closed in between, the
- * stream is R1 and can be scaled as usual.
- */
+/** Replaces the replicas of a stream that are damaged, missing or stuck. Each step follows from what the servers report now. */
 export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogProps) {
   const { t } = useTranslation();
+  const row = useStream(stream);
   return (
     <Dialog
       place="drawer"
@@ -38,90 +45,131 @@ export function RepairDialog({ stream, name, replicas, onClose }: RepairDialogPr
       onClose={onClose}
       actions={<Button onClick={onClose}>{t('actions:close')}</Button>}
     >
-      <div className="flex flex-col gap-4">
-        <p>{t('actions:repair.lead', { replicas })}</p>
-        <Steps stream={stream} replicas={replicas} />
-      </div>
+      {row && <Steps stream={row} size={replicas} />}
     </Dialog>
   );
 }
 
-function Steps({ stream, replicas }: Pick<RepairDialogProps, 'stream' | 'replicas'>) {
+type Answer = Result<Outcome, OpError>;
+
+const outcomeOf = (answer: Answer | null) => (answer?.ok ? answer.value : null);
+
+function Steps({ stream, size }: { readonly stream: StreamModel; readonly size: number }) {
   const { t } = useTranslation();
-  const [single, setSingle] = useState(false);
-  const [isRebuilt, setRebuilt] = useState(false);
+  const calls = useCommand();
   const mayVerify = useMay('verifyReplicas');
-  const row = useStream(stream);
+  const mayMove = useMayRun('streamMove');
+  const [answers, setAnswers] = useState<readonly Answer[]>([]);
+  const [ruledOut, setRuledOut] = useState<readonly RepairWay[]>(mayMove ? [] : ['streamMove']);
+  const [phase, setPhase] = useState<'open' | 'checking' | 'sent' | 'repaired'>('open');
+  const damaged = damagedOn(stream);
+  const next = nextRepairStep(stream, size, ruledOut);
+  const note = (answer: Answer) => setAnswers((known) => [...known, answer]);
+  const ruleOut = (way: RepairWay) => setRuledOut((known) => (known.includes(way) ? known : [...known, way]));
+
+  /** Goes on if the dialog is closed, so that the stream gets its replicas back. */
+  async function carryOut(plan: Plan): Promise<void> {
+    const { command } = plan;
+    setPhase('checking');
+    const answer = await calls.run(plan, undefined, () => setPhase('sent'));
+    note(answer);
+    const outcome = outcomeOf(answer);
+    const isLast = command.kind === 'streamScale' || (command.kind === 'streamMove' && damaged.length === 1);
+    let isRepaired = isLast && outcome?.kind === 'verified';
+    if (isScalingDown(command, size) && (outcome?.kind === 'verified' || outcome?.kind === 'notVerified')) {
+      if (outcome.kind === 'notVerified' && outcome.reason === 'damagedChosen') ruleOut('streamScale');
+      const back = await runUnattended(calls, { ...command, replicas: size });
+      if (back !== null) note(back);
+      isRepaired &&= outcomeOf(back)?.kind === 'verified';
+    }
+    setPhase(isRepaired ? 'repaired' : 'open');
+  }
+
+  const isOver = phase === 'repaired' || (phase === 'open' && next === null);
+  return (
+    <div className="flex flex-col gap-4">
+      {answers.map((answer, index) => (
+        <OutcomeView key={index} answer={answer} />
+      ))}
+      {(phase === 'checking' || phase === 'sent') && <SendingStatus isSent={phase === 'sent'} />}
+      {phase === 'open' && damaged.length > 0 && (
+        <Notice
+          tone="crit"
+          title={t('actions:repair.damaged', { count: damaged.length, servers: formatList(damaged.map(literal)) })}
+        />
+      )}
+      {phase === 'open' && next !== null && (
+        <Step stream={stream} size={size} step={next} onRuledOut={ruleOut} onConfirm={(plan) => void carryOut(plan)} />
+      )}
+      {isOver && <p>{t(phase === 'repaired' ? 'actions:repair.done' : 'actions:repair.nothing')}</p>}
+      {isOver && mayVerify && (
+        <div>
+          <VerifyButton streams={[stream.key]} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+function isScalingDown(command: Command, size: number): command is Extract<Command, { kind: 'streamScale' }> {
+  return command.kind === 'streamScale' && command.replicas < size;
+}
+
+/** Waits out a passing refusal. `null`: nothing was sent, so the dialog shows the command's plan. */
+async function runUnattended({ plan, run }: CommandCalls, command: Command): Promise<Answer | null> {
+  let answer: Answer | null = null;
+  const port: SequencePort = {
+    plan,
+    run: async (planned) => (answer = await run(planned)),
+    pause: () => new Promise((resolve) => setTimeout(resolve, 500)),
+    alarm: () => null,
+  };
+  await runSteps([{ command }], port, () => undefined);
+  return answer;
+}
+
+interface StepProps {
+  readonly stream: StreamModel;
+  readonly size: number;
+  readonly step: Command;
+  readonly onRuledOut: (way: RepairWay) => void;
+  readonly onConfirm: (plan: Plan) => void;
+}
+
+function Step({ stream, size, step, onRuledOut, onConfirm }: StepProps) {
+  const { t } = useTranslation();
+  const { command, answer, plan, typed, type } = useCommandRun(step);
   const servers = useServers().rows;
   const accounts = useCluster()?.accounts ?? [];
-  // Nobody should discard replicas before they know about the second step. Later, that step's own plan tells them.
-  const risk =
-    row && !single ? new CopyRisks(servers, accounts).of(row, { kind: 'scale', kept: 1, size: replicas }) : null;
-  if (risk !== null && !isCrashRisk(risk)) return row && <CopyRiskNotice risk={risk} stream={row.key} />;
+  const closedWay = plan && wayRuledOutBy(plan);
+  useEffect(() => {
+    if (closedWay !== null) onRuledOut(closedWay);
+  }, [closedWay, onRuledOut]);
+  // Nobody should discard replicas before they know what scaling back risks.
+  const kept = isScalingDown(step, size) ? step.replicas : null;
+  const risk = kept === null ? null : new CopyRisks(servers, accounts).of(stream, { kind: 'scale', kept, size });
+  if (risk !== null && !isCrashRisk(risk)) return <CopyRiskNotice risk={risk} stream={stream.key} />;
   return (
     <>
-      {!single && <BackupFirst stream={stream} risk={risk ?? undefined} />}
-      <Step title={t('actions:repair.first')}>
-        <Scale stream={stream} replicas={1} onVerified={() => setSingle(true)} />
-      </Step>
-      <Step title={t('actions:repair.second', { replicas })}>
-        {single ? (
-          <Scale stream={stream} replicas={replicas} onVerified={() => setRebuilt(true)} />
-        ) : (
-          <p className="text-text-3">{t('actions:repair.locked')}</p>
-        )}
-      </Step>
-      {isRebuilt && mayVerify && (
-        <Step title={t('verify:after')}>
-          <div>
-            <VerifyButton streams={[stream]} />
-          </div>
-        </Step>
-      )}
-    </>
-  );
-}
-
-function Step({ title, children }: { readonly title: string; readonly children: ReactNode }) {
-  return (
-    <section aria-label={title} className="flex flex-col gap-3 border-t border-line pt-3">
-      <h3 className="type-section">{title}</h3>
-      {children}
-    </section>
-  );
-}
-
-interface ScaleProps {
-  readonly stream: StreamKey;
-  readonly replicas: number;
-  readonly onVerified: () => void;
-}
-
-function Scale({ stream, replicas, onVerified }: ScaleProps) {
-  const { command, answer, plan, phase, typed, type, send } = useCommandRun(
-    { kind: 'streamScale', stream, replicas },
-    (came) => {
-      if (came.ok && came.value.kind === 'verified') onVerified();
-    },
-  );
-  if (phase.kind === 'sending') return <SendingStatus isSent={phase.isSent} />;
-  if (phase.kind === 'done') return <OutcomeView answer={phase.answer} />;
-  return (
-    <>
+      <p>{describeStep(t, step, size)}</p>
+      {(kept === 1 || risk !== null) && <BackupFirst stream={stream.key} risk={risk ?? undefined} />}
       <PlanOrPlaceholder answer={answer} />
       {plan !== null && (
         <>
           <ConfirmationFields plan={plan} typed={typed} onType={type} />
           <div className="flex flex-wrap justify-end gap-2">
-            <ConfirmCommandButton
-              plan={plan}
-              command={command}
-              typed={typed}
-              onConfirm={(agreed) => void send(agreed)}
-            />
+            <ConfirmCommandButton plan={plan} command={command} typed={typed} onConfirm={onConfirm} />
           </div>
         </>
       )}
     </>
   );
+}
+
+function describeStep(t: Translate, step: Command, size: number): string {
+  if (step.kind === 'streamMove') return t('actions:repair.move', { server: literal(step.from) });
+  if (step.kind !== 'streamScale') return t('actions:repair.stepDown');
+  if (step.replicas === size) return t('actions:repair.scaleBack', { replicas: size });
+  if (step.replicas === 1) return t('actions:repair.fromLeader', { replicas: size });
+  return t('actions:repair.scaleDown', { kept: step.replicas, replicas: size });
 }

@@ -1,7 +1,7 @@
 import { lazy, Suspense, useState, type ReactNode } from 'react';
 import type { Command } from '../domain/actions/commands/command';
 import { rebuildOf } from '../domain/actions/commands/rebuild';
-import { isChanging, isUnderReplicated } from '../domain/actions/preconditions/group';
+import { damagedOn, isChanging, isUnderReplicated } from '../domain/actions/preconditions/group';
 import { bucketOf } from '../domain/base/bucket-names';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';
 import { realSettingsOf } from '../domain/cluster/model/real-settings';
@@ -53,6 +53,7 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
   const first = replicas.find(({ server }) => server !== null)?.server;
   const down = replicas.find(({ presence }) => presence.kind === 'silent' || presence.kind === 'neverHeard')?.server;
   const peer = down ?? first;
+  const needsRepair = isUnderReplicated(stream) || damagedOn(stream).length > 0;
   const handlers = {
     publish: link('publish'),
     edit: link('edit'),
@@ -62,7 +63,7 @@ export function StreamActions({ stream }: { readonly stream: StreamModel }) {
     scale: plan({ kind: 'streamScale', stream: key, replicas: size === 3 ? 5 : 3 }, size === null || changing),
     'remove-peer': peer == null ? null : plan({ kind: 'streamPeerRemove', stream: key, server: peer }, isSingle),
     verify: { isHidden: isSingle, open: (onClose: () => void) => openCommand({ verify: [key], onClose }) },
-    repair: isUnderReplicated(stream) && size !== null ? plan(rebuildOf(key, size)) : null,
+    repair: needsRepair && size !== null ? plan(rebuildOf(key, size)) : null,
     backup: { ...own((close) => <BackupDialog stream={key} onClose={close} />), label: backupLabel },
     'keep-failed': {
       isHidden: bucketOf(name) !== null,

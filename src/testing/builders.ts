@@ -46,6 +46,8 @@ export interface StreamSpec {
   readonly lastSeq: Count;
   /** Positions of individual replicas that differ from `lastSeq`. */
   readonly positions: Readonly<Record<string, Count>>;
+  /** Overrides for the states of individual replicas. */
+  readonly states?: Readonly<Record<string, Partial<StreamState>>>;
   /** Overrides for the leader's view of its followers. Default: healthy. */
   readonly rows: Readonly<Record<string, Partial<PeerFacts>>>;
   readonly leaderSince: number | null;
@@ -365,6 +367,7 @@ export class TestCluster {
         ...streamState(stream.positions[name] ?? stream.lastSeq),
         consumers: stream.consumerCount,
         bytes: stream.bytes ?? 1024,
+        ...stream.states?.[name],
       },
       consumers: stream.consumers,
       mirror: null,

@@ -18,7 +18,7 @@ interface RepairOfferProps {
   readonly offersRebuild: boolean;
 }
 
-/** The next step for replicas that differ. A rebuild keeps only the leader's, so an intact one must lead first. */
+/** The next step for replicas that differ. A rebuild copies the leader's, so an intact one must lead first. */
 export function RepairOffer({ stream: key, comparison, offersRebuild }: RepairOfferProps) {
   const { t } = useTranslation();
   const open = useOpenCommand();

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { rescueChecks, type Command, type CommandKind } from '../../domain/actions/commands/command';
+import { nextRepairStep, type RepairWay } from '../../domain/actions/rules/repair';
 import { domainName } from '../../domain/base/ids';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
@@ -84,11 +85,23 @@ export async function openConclave({ line, cluster }: Stage, commands: NonNullab
     for (const command of offered) await performs(command, allowed);
   }
 
-  /** Presses the guide's Repair button, and takes both steps of its dialog. */
+  /** Presses the guide's Repair button, and confirms what its dialog offers on three servers. */
   async function rebuilds(finding: Finding): Promise<void> {
     expect(aidsOf(finding)).toContainEqual({ kind: 'rebuild', stream });
-    const configured = streams.rows().find(isOurs)!.configuredReplicas!;
-    for (const replicas of [1, configured]) await performs({ kind: 'streamScale', stream, replicas });
+    const size = streams.rows().find(isOurs)!.configuredReplicas!;
+    const scalesDown = async (ruledOut: readonly RepairWay[]) => {
+      await streams.until(
+        (rows) => rows.some((one) => isOurs(one) && one.configuredReplicas === size),
+        'the size',
+        10_000,
+      );
+      const outcome = await run(page, nextRepairStep(streams.rows().find(isOurs)!, size, ruledOut)!);
+      await performs({ kind: 'streamScale', stream, replicas: size });
+      return outcome;
+    };
+    const first = await scalesDown(['streamMove']);
+    const isDamageKept = first.kind === 'notVerified' && first.reason === 'damagedChosen';
+    expect(isDamageKept ? await scalesDown(['streamMove', 'streamScale']) : first).toMatchObject({ kind: 'verified' });
   }
 
   /** Runs the guide's host commands for this task, on the servers that it names and one after the other. */

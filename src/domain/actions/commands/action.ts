@@ -2,7 +2,6 @@ import type { AccountId, DomainName, StreamKey } from '../../base/ids';
 import type { DurationMs, LocalMs } from '../../base/time';
 import { allAtLeast, type Version } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { Comparisons } from '../../cluster/verification/comparison';
 import type { ConsumerInterest, StoredMessages } from '../../config/removal/stored-messages';
 import type { Limits } from '../../config/stream/context';
 import type { AccessLevel } from '../../session/access/levels';
@@ -28,8 +27,6 @@ export interface PermitContext {
   readonly listedConsumers?: readonly ConsumerInterest[];
   /** Read for a change of the replica count. */
   readonly accountLimits?: Limits;
-  /** What verifying replicas has found. */
-  readonly comparisons?: Comparisons | undefined;
 }
 
 /** Defines one kind of action: its pre-flight check, plan and verification. Pure. */

@@ -335,6 +335,8 @@ export type NotVerifiedReason =
   | 'connectionLost'
   | 'leaderless'
   | 'otherLeader'
+  /** The servers have elected a damaged replica, or kept one in place of an intact one. */
+  | 'damagedChosen'
   /** The new replica is on a server without the requested tag. */
   | 'elsewhere'
   /** The client was asked to reconnect elsewhere but has not. */

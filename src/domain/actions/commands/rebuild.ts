@@ -1,10 +1,7 @@
 import type { StreamKey } from '../../base/ids';
 import type { Command } from './command';
 
-/**
- * Scaling to `replicas` by way of the leader's replica alone, so that all others are built anew. A page carries it out as
- * two commands; the engine never receives it.
- */
+/** A repair that ends with this many intact replicas. A page carries it out as other commands; the engine never receives it. */
 type Rebuild = Extract<Command, { kind: 'streamScale' }> & { readonly isRebuild: true };
 
 export function rebuildOf(stream: StreamKey, replicas: number): Rebuild {

@@ -7,7 +7,7 @@ import type { ConsumerModel, ServerModel, StreamModel } from '../../cluster/mode
 import { isLasting } from '../../cluster/model/consumer-plan';
 import { isInService } from '../../cluster/model/presence';
 import { keyOfMove, movesOff } from '../leaders/leaders';
-import { peersOf } from '../preconditions/group';
+import { damagedOn, peersOf } from '../preconditions/group';
 import { namedConsumer, namedStream, type Blocker, type NamedStream, type SelfReportedHealth } from './checklist';
 import { selfReportedHealthOf } from './self-reported-health';
 import { leadersStep, ledBy, type IsAccountReachable, type LeaderTerms, type StepWithId } from './steps';
@@ -102,9 +102,10 @@ function costsOf(
   server: ServerModel,
 ): Pick<StopDecision, 'stops' | 'damaged'> {
   const impact = stopImpactOf(cluster, consumers, server);
-  const damagedOn = ({ replicas }: StreamModel) =>
-    replicas.flatMap((one) => (one.isDamaged && one.server !== null && one.server !== server.name ? [one.server] : []));
-  const flawed = new Map(cluster.streams.filter((one) => damagedOn(one).length > 0).map((one) => [one.key, one]));
+  const damagedElsewhere = (stream: StreamModel) => damagedOn(stream).filter((name) => name !== server.name);
+  const flawed = new Map(
+    cluster.streams.filter((one) => damagedElsewhere(one).length > 0).map((one) => [one.key, one]),
+  );
   const theirs = consumers.filter((one) => flawed.has(one.stream) && isLasting(one));
   const input = {
     servers: cluster.servers,
@@ -116,7 +117,7 @@ function costsOf(
   const movable = new Set(movesOff(input, server.name).map(keyOfMove));
   const exposed = ledBy<StreamModel | ConsumerModel>(server, [...input.streams, ...theirs]).flatMap((group) => {
     const stream = flawed.get('stream' in group ? group.stream : group.key);
-    return stream && !movable.has(group.key) && damagedOn(stream).some((name) => peersOf(group).includes(name))
+    return stream && !movable.has(group.key) && damagedElsewhere(stream).some((name) => peersOf(group).includes(name))
       ? [stream]
       : [];
   });

@@ -20,6 +20,11 @@ export function peersOf({ replicas }: ReplicatedAsset): readonly ServerName[] {
   return replicas.flatMap(({ server, role }) => (server === null || role === 'pending' ? [] : [server])).sort();
 }
 
+/** The servers whose replica of the stream is damaged. */
+export function damagedOn({ replicas }: StreamModel): readonly ServerName[] {
+  return replicas.flatMap(({ server, isDamaged }) => (server !== null && isDamaged ? [server] : []));
+}
+
 export function basisOf(group: ReplicatedAsset): PlanBasis {
   return { leader: leaderOf(group), members: peersOf(group) };
 }
@@ -58,6 +63,9 @@ export function verifyStepDown(
   const leader = group === undefined ? null : leaderOf(group);
   if (leader === null) return { kind: 'open', reason: 'leaderless' };
   if (leader === basis.leader) return { kind: 'open', reason: 'timeout' };
+  const mayElect = effect.kind === 'leaderChanges' ? (effect.mayElect ?? []) : [];
+  if (mayElect.some(({ server, why }) => server === leader && why === 'damaged'))
+    return { kind: 'open', reason: 'damagedChosen', isSettled: true };
   const isUnfit = effect.kind === 'leaderChanges' && effect.chosen !== undefined && !effect.candidates.includes(leader);
   if (isUnfit || (preferred !== null && leader !== preferred)) return { kind: 'open', reason: 'otherLeader' };
   return { kind: 'done', result: { kind: 'leads', leader } };

@@ -2,10 +2,9 @@
 import type { ServerName } from '../../base/ids';
 import type { MetaGroup, ReplicaModel, ServerModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
-import { isEmptyReplica } from '../../cluster/raft/store-status';
 import type { LeaderChange, UnfitPeer } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
-import type { ReplicatedAsset } from './group';
+import { damagedOn, leaderOf, type ReplicatedAsset } from './group';
 
 type Servers = ReadonlyMap<ServerName, ServerModel>;
 
@@ -43,7 +42,7 @@ export function metaSuccessionOf(servers: Servers, { peers, leadership }: MetaGr
 
 /** The gravest reason why a server with these replicas should not lead. */
 function flawOf(replicas: readonly ReplicaModel[], server: ServerModel | undefined): UnfitPeer['why'] | null {
-  if (replicas.some(({ isDamaged, store }) => isDamaged === true || isEmptyReplica(store))) return 'damaged';
+  if (replicas.some(({ isDamaged, isBeingVerified }) => isDamaged && !isBeingVerified)) return 'damaged';
   if (server?.granted !== undefined) return 'stopping';
   if (replicas.some(({ store }) => store.kind === 'behind' && store.catchUp !== null)) return 'catchingUp';
   if (server?.cutOffFrom !== undefined) return 'cutOff';
@@ -86,4 +85,15 @@ export function leaderChangeOf(
   if (preferred !== null || (unfit.length === 0 && best.length === fit.length)) return change;
   if (canChoose && chosen !== undefined) return { ...change, chosen };
   return unfit.length > 0 ? { ...change, mayElect: unfit } : change;
+}
+
+/**
+ * Why the stream's peers must not change. New replicas are copied from the leader's. If the leader's own replica may go, the
+ * servers choose the next leader.
+ */
+export function damageRefusal(stream: StreamModel, mayTakeLeader = false): RefusalReason | null {
+  const damaged = damagedOn(stream);
+  const leader = leaderOf(stream);
+  if (leader !== null && damaged.includes(leader)) return 'leaderDamaged';
+  return mayTakeLeader && damaged.length > 0 ? 'successorDamaged' : null;
 }

@@ -1,18 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { aCluster, at } from '../../../testing/builders';
-import { modelOf } from '../../../testing/replay';
+import { modelOf, Replay } from '../../../testing/replay';
 import { accountId, domainName, serverName, streamKey, streamName } from '../../base/ids';
-import type { DatedComparison } from '../../cluster/verification/comparison';
+import type { ClusterModel } from '../../cluster/model/cluster-model';
 import type { ConfigComparison } from '../../config/schema/compare-config';
 import { defaultMaxAge } from '../commands/action';
 import type { Command } from '../commands/command';
-import { planCommand } from './actions';
+import { planCommand, verdictOf } from './actions';
 
 const stream = streamKey(domainName(''), accountId('APP'), streamName('S'));
 const cluster = aCluster()
   .withServers('n1', 'n2', 'n3', 'n4', 'n5')
   .withStream('S', ['n1', 'n2', 'n3'], { config: true });
-const model = modelOf(cluster.poll(0), 200);
 const edited = '{"name":"S","num_replicas":1}';
 const toOneReplica: ConfigComparison = {
   present: '{"name":"S"}',
@@ -31,16 +30,13 @@ const toOneReplica: ConfigComparison = {
   candidates: [],
 };
 
-/** n1 leads. */
-function permitOf(command: Command, ...damaged: string[]) {
-  const comparison: DatedComparison = {
-    at: at(0),
-    created: null,
-    servers: ['n1', 'n2', 'n3'].map(serverName),
-    messages: 9,
-    hasMajority: true,
-    faults: damaged.map((name, seq) => ({ server: serverName(name), kind: 'missing', count: 1, ranges: [[seq, seq]] })),
-  };
+/** n1 leads. The replicas on these servers report fewer messages than the others. */
+function modelWith(damaged: readonly string[], of = cluster) {
+  const states = Object.fromEntries(damaged.map((name) => [name, { messages: 195 }]));
+  return modelOf(of.changeStream('S', { lastSeq: 320, states }).poll(0), 200);
+}
+
+function planOf(command: Command, model: ClusterModel) {
   return planCommand(model, command, {
     readOnly: false,
     now: at(200),
@@ -50,9 +46,10 @@ function permitOf(command: Command, ...damaged: string[]) {
       command.kind === 'streamUpdate'
         ? { kind: 'streamAgainst', comparison: toOneReplica }
         : { kind: 'streamConfig', replicas: 3, rest: '{"name":"S"}' },
-    comparisons: new Map([[stream, comparison]]),
-  }).permit;
+  });
 }
+
+const permitOf = (command: Command, ...damaged: string[]) => planOf(command, modelWith(damaged)).permit;
 
 describe.each<[string, Command]>([
   ['scaling down', { kind: 'streamScale', stream, replicas: 1 }],
@@ -73,4 +70,48 @@ describe.each<[string, Command]>([
 
 it('lets a damaged leader step down', () => {
   expect(permitOf({ kind: 'streamStepDown', stream, preferred: null }, 'n1')).toEqual({ kind: 'allowed' });
+});
+
+it.each<Command>([
+  { kind: 'streamMove', stream, from: serverName('n1') },
+  { kind: 'serverEvacuate', domain: domainName(''), server: serverName('n1') },
+])('$kind does not take the leader away while the servers could elect a damaged replica', (command) => {
+  expect(permitOf(command, 'n2')).toEqual({ kind: 'refused', reason: 'successorDamaged' });
+});
+
+it('a step-down names the intact follower', () => {
+  const { request } = planOf({ kind: 'streamStepDown', stream, preferred: null }, modelWith(['n2']));
+  expect(request?.body).toBe('{"placement":{"preferred":"n3"}}');
+});
+
+it('a dead replica is not replaced by a copy of a damaged leader', () => {
+  const replay = new Replay();
+  const damaged = cluster.changeStream('S', { lastSeq: 320, states: { n1: { messages: 195 } } });
+  replay.then(-14_800, damaged.poll(-15_000));
+  const down = damaged.kill('n3').changeStream('S', { rows: { n3: { active: 14_000, current: false } } });
+  const model = replay.then(200, down.rounds(-12_000, 6), down.nextPoll(0));
+  const { permit } = planOf({ kind: 'streamPeerRemove', stream, server: serverName('n3') }, model);
+  expect(permit).toEqual({ kind: 'refused', reason: 'leaderDamaged' });
+});
+
+describe('where the servers choose', () => {
+  it('a step-down is not verified if they have elected the damaged replica', () => {
+    const older = cluster.changeServer('n5', { version: '2.10.27' });
+    const plan = planOf({ kind: 'streamStepDown', stream, preferred: null }, modelWith(['n2'], older));
+    const ledBy = (leader: string) => verdictOf(modelWith(['n2'], older.changeStream('S', { leader })), plan);
+    expect(ledBy('n2')).toMatchObject({ kind: 'open', reason: 'damagedChosen' });
+    expect(ledBy('n3').kind).toBe('done');
+  });
+
+  it('scaling down is not verified if they have kept the damaged replica', () => {
+    const plan = planOf({ kind: 'streamScale', stream, replicas: 2 }, modelWith(['n2']));
+    const keeping = (follower: string) =>
+      verdictOf(modelWith(['n2'], cluster.changeStream('S', { on: ['n1', follower], replicas: 2 })), plan, {
+        kind: 'streamConfig',
+        replicas: 2,
+        rest: '{"name":"S"}',
+      });
+    expect(keeping('n2')).toMatchObject({ kind: 'open', reason: 'damagedChosen' });
+    expect(keeping('n3').kind).toBe('done');
+  });
 });

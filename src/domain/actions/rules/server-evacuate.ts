@@ -1,6 +1,5 @@
 import { domainOptions, natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
-import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import {
   allServersSupport,
   cliWithFallback,
@@ -15,8 +14,9 @@ import { evacuationClusterOf } from '../evacuation/evacuation';
 import { alarmIn } from '../evacuation/next-step';
 import { evacuation } from '../evacuation/plan';
 import { CopyRisks, moveOfOne } from '../preconditions/copy-risk';
-import { isChanging, peersOf } from '../preconditions/group';
+import { isChanging, leaderOf, peersOf } from '../preconditions/group';
 import { evacuateSince } from '../preconditions/min-versions';
+import { damageRefusal } from '../preconditions/successor';
 
 type ServerEvacuate = Extract<Command, { kind: 'serverEvacuate' }>;
 
@@ -71,7 +71,8 @@ function refusal(model: ClusterModel, command: ServerEvacuate, context: PermitCo
   if (alarmIn(evacuationClusterOf(model), domain, new Set()) !== null) return 'othersIncomplete';
   for (const stream of model.streams.values()) if (stream.domain === domain && isChanging(stream)) return 'changing';
   const leaving = [...model.streams.values()].filter((stream) => peersOf(stream).includes(name));
-  if (leaving.some((stream) => hasDamagedLeader(context.comparisons, stream))) return 'leaderDamaged';
+  const [ofDamage] = leaving.flatMap((stream) => damageRefusal(stream, leaderOf(stream) === name) ?? []);
+  if (ofDamage !== undefined) return ofDamage;
   const rows = rowsOf(model, command);
   // One request for the whole server takes no detour.
   const risks = new CopyRisks(model.servers.values(), []);

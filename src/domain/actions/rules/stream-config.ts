@@ -2,7 +2,6 @@ import { streamKey, streamName, type StreamKey } from '../../base/ids';
 import { isSystemMade } from '../../base/system-streams';
 import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import { consumersOf } from '../../cluster/model/stream-consumers';
-import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import type { ConfigComparison } from '../../config/schema/compare-config';
 import {
   allServersSupport,
@@ -17,6 +16,7 @@ import { noPreflightResult, type PreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { editing, withCopyRisk } from '../preconditions/copy-risk';
 import { basisOf, isChanging, isCopied, peersOf } from '../preconditions/group';
+import { damageRefusal } from '../preconditions/successor';
 import { withOverLimit } from '../preconditions/thinning';
 import { administrationRefusal } from './administration';
 import { assetPlan, configRefusal, type AssetParts } from './asset';
@@ -184,7 +184,11 @@ function updateRefusal(
   if (switchesInterest(comparison) && hasOddConsumer(model, stream, comparison, context))
     return 'consumerReplicasDiffer';
   if (!comparison.moves) return null;
-  if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
+  // A new placement can take any replica, and fewer replicas can leave the damaged one in place of an intact one.
+  const isPlainScaling =
+    comparison.replicas > comparison.replicasNow || (comparison.replicas === 1 && comparison.replicasNow > 1);
+  const ofDamage = damageRefusal(stream, !isPlainScaling);
+  if (ofDamage !== null) return ofDamage;
   if (comparison.replicas === comparison.replicasNow) return null;
   return replicasRefusal(model, stream, comparison.replicasNow, comparison.replicas);
 }

@@ -2,7 +2,6 @@ import type { ServerName } from '../../base/ids';
 import { natsCommand, natsRequest } from '../../base/shell';
 import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import { isInService } from '../../cluster/model/presence';
-import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import {
   allServersSupport,
   cliWithFallback,
@@ -15,6 +14,7 @@ import type { RefusalReason } from '../commands/refusal';
 import { moveOfOne, withCopyRisk } from '../preconditions/copy-risk';
 import { isChanging, verifyReplicas } from '../preconditions/group';
 import { evacuateSince, moveTagsSince } from '../preconditions/min-versions';
+import { damageRefusal } from '../preconditions/successor';
 import { accountSubject, changeRefusal, planOf, replicaRemovalEffect } from './stream-replicas';
 
 type Move = Extract<Command, { kind: 'streamMove' }>;
@@ -118,7 +118,8 @@ function refusal(
   // An interest stream moves safely only while the replicas that stay can take over from the one that leaves.
   if (stream.config?.retention === 'interest' && !stream.replicas.every(({ presence }) => isInService(presence)))
     return 'othersIncomplete';
-  if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
+  const ofDamage = damageRefusal(stream, replica.role === 'leader');
+  if (ofDamage !== null) return ofDamage;
   if (command.tag !== undefined && effect.tags === 'versionTooOld') return 'versionTooOld';
   return effect.candidates.length > 0 ? null : 'noRoomElsewhere';
 }

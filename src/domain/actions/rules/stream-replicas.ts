@@ -14,6 +14,7 @@ import type { Command, Effect, Plan } from '../commands/command';
 import type { RefusalReason } from '../commands/refusal';
 import { basisOf, groupRefusal, isChanging, isInSync, leaderOf, peersOf, verifyReplicas } from '../preconditions/group';
 import { evacuateSince } from '../preconditions/min-versions';
+import { damageRefusal } from '../preconditions/successor';
 import { administrationRefusal } from './administration';
 
 type PeerRemove = Extract<Command, { kind: 'streamPeerRemove' }>;
@@ -109,7 +110,8 @@ function peerRemoveRefusal(model: ClusterModel, command: PeerRemove, context: Pe
   if (isSeenByLeader(replica, stream.asOf) || model.servers.get(command.server)?.seenBy !== undefined)
     return 'heardElsewhere';
   if (!stream.replicas.every((other) => other === replica || isInSync(other))) return 'othersIncomplete';
-  return replacementCandidates(model, stream, command.server).length > 0 ? null : 'noRoomElsewhere';
+  if (replacementCandidates(model, stream, command.server).length === 0) return 'noRoomElsewhere';
+  return damageRefusal(stream);
 }
 
 function cancelRefusal(model: ClusterModel, command: CancelMove, context: PermitContext): RefusalReason | null {

@@ -2,13 +2,13 @@ import { natsCommand } from '../../base/shell';
 import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import { constraintsOf, placementContext, tagOf } from '../../cluster/placement/constraints';
 import { maxStreamReplicas } from '../../cluster/raft/quorum';
-import { hasDamagedLeader } from '../../cluster/verification/comparison';
 import type { Action, PermitContext, Verification } from '../commands/action';
 import type { Command, Effect, GroupSize, Plan } from '../commands/command';
 import { noPreflight, noPreflightResult } from '../commands/preflight';
 import type { RefusalReason } from '../commands/refusal';
 import { scaling, withCopyRisk } from '../preconditions/copy-risk';
-import { basisOf, isChanging, isCopied, isInSync, peersOf } from '../preconditions/group';
+import { basisOf, damagedOn, isChanging, isCopied, isInSync, peersOf } from '../preconditions/group';
+import { damageRefusal } from '../preconditions/successor';
 import { changeRefusal, replacementCandidates } from './stream-replicas';
 import { tierRefusal } from './tier';
 
@@ -64,6 +64,8 @@ export const streamScale: Action<Scale> = {
       return { kind: 'open', reason: 'timeout' };
     if (stream.configuredReplicas !== replicas || !copied || stream.group.desired !== null)
       return { kind: 'open', reason: 'running' };
+    if (replicas < basis.members.length && damagedOn(stream).length > 0)
+      return { kind: 'open', reason: 'damagedChosen', isSettled: true };
     // Compare everything but the replica count, which is meant to differ.
     return basis.asked === undefined || basis.asked.endsWith(restOf(preflight.rest))
       ? { kind: 'done', result: { kind: 'copies', members: peers } }
@@ -93,8 +95,8 @@ function refusal(
   if (context.preflight?.kind !== 'streamConfig') return 'configUnread';
   if (isChanging(stream)) return 'changing';
   if (replicas === stream.configuredReplicas || replicas < 1 || replicas > maxStreamReplicas) return 'sameReplicas';
-  if (hasDamagedLeader(context.comparisons, stream)) return 'leaderDamaged';
   return (
+    damageRefusal(stream) ??
     tierRefusal(model, stream, configText(replicas, context.preflight.rest), context.accountLimits) ??
     replicasRefusal(model, stream, stream.configuredReplicas, replicas)
   );

@@ -2,8 +2,7 @@ import { keepIdentity } from '../../base/equality';
 import type { Assessment } from '../model/assessment';
 import type { ReplicaModel, StreamModel } from '../model/cluster-model';
 import { conditionMark, conditionOf } from '../model/health';
-import { spareVotes } from '../model/usable-votes';
-import { streamVote } from '../model/votes';
+import { withSpareVotes } from './damaged-replicas';
 
 /** The last result for each row, so that an assessed row keeps its identity for as long as the plain one does. */
 const assessed = new WeakMap<StreamModel, StreamModel>();
@@ -14,10 +13,11 @@ export function assessStreams<Key>(
   assessment: Assessment,
 ): ReadonlyMap<Key, StreamModel> {
   const hasCuts = [...assessment.servers.values()].some(({ cutOffFrom }) => cutOffFrom !== undefined);
-  if (!hasCuts && assessment.damage.size === 0 && !assessment.stalled?.size) return rows;
+  if (!hasCuts && assessment.damage.size === 0 && !assessment.stalled?.size && !assessment.verifying?.size) return rows;
   let copy: Map<Key, StreamModel> | null = null;
   for (const [key, stream] of rows) {
-    const isAssessed = hasCuts || assessment.damage.has(stream.key) || assessment.stalled?.has(stream.key);
+    const isAssessed =
+      hasCuts || [assessment.damage, assessment.stalled, assessment.verifying].some((keys) => keys?.has(stream.key));
     const row = isAssessed ? assessStream(stream, assessment) : stream;
     if (row !== stream) (copy ??= new Map(rows)).set(key, row);
   }
@@ -29,18 +29,30 @@ function assessStream(stream: StreamModel, assessment: Assessment): StreamModel 
   const intake = stream.intake === 'open' && assessment.stalled?.has(stream.key) ? 'stalled' : stream.intake;
   if (intake === stream.intake && replicas.every((replica, at) => replica === stream.replicas[at])) return stream;
   const marked = { ...stream, replicas, intake, mark: conditionMark[conditionOf({ health: stream.health, intake })] };
-  const vote = streamVote(marked);
-  const spare = stream.spare && vote && Math.max(0, spareVotes(vote));
-  const row = keepIdentity(assessed.get(stream), { ...marked, spare });
+  const row = keepIdentity(assessed.get(stream), withSpareVotes(marked));
   assessed.set(stream, row);
   return row;
 }
 
-function assessReplica(replica: ReplicaModel, stream: StreamModel, { servers, damage }: Assessment): ReplicaModel {
+function assessReplica(
+  replica: ReplicaModel,
+  stream: StreamModel,
+  { servers, damage, verifying }: Assessment,
+): ReplicaModel {
   if (replica.server === null) return replica;
   const unreached = servers.get(replica.server)?.cutOffFrom ?? [];
   const cutOffFrom = unreached.filter((name) => stream.replicas.some(({ server }) => server === name));
-  const isDamaged = damage.get(stream.key)?.includes(replica.server) === true;
-  if (!isDamaged && cutOffFrom.length === 0) return replica;
-  return { ...replica, ...(isDamaged && { isDamaged }), ...(cutOffFrom.length > 0 && { cutOffFrom }) };
+  const found = damage.get(stream.key) ?? [];
+  // The counts are newer than a verification, and so win if the two together would leave no replica intact.
+  const isDamaged =
+    found.includes(replica.server) &&
+    stream.replicas.some((one) => one.server !== null && !one.isDamaged && !found.includes(one.server));
+  const isBeingVerified = verifying?.has(stream.key) === true;
+  if (!isDamaged && !isBeingVerified && cutOffFrom.length === 0) return replica;
+  return {
+    ...replica,
+    ...(isDamaged && { isDamaged }),
+    ...(isBeingVerified && { isBeingVerified }),
+    ...(cutOffFrom.length > 0 && { cutOffFrom }),
+  };
 }

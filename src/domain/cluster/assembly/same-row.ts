@@ -56,6 +56,8 @@ function sameReplica(a: ReplicaModel, b: ReplicaModel | undefined, slack: Durati
     a.peer === b.peer &&
     a.role === b.role &&
     a.mark === b.mark &&
+    a.isDamaged === b.isDamaged &&
+    deepEqual(a.shortfall, b.shortfall) &&
     samePresence(a.presence, b.presence) &&
     sameContact(a.contact, b.contact) &&
     sameAsOf(a.asOf, b.asOf, slack) &&

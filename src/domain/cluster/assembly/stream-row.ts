@@ -11,6 +11,7 @@ import { withoutLameDucks } from '../model/presence';
 import { leadershipOf, strongestClaim, type Leadership } from '../raft/leadership';
 import { quorumOf, type Quorum } from '../raft/quorum';
 import { consumerCount } from './consumer-count';
+import { withDamage } from './damaged-replicas';
 import { withNames } from './peer-names';
 import { groupPeersOf, rowOf, type GroupPeers } from './peers';
 import { countsTowardQuorum, replicasOf } from './replicas';
@@ -68,7 +69,7 @@ export function streamRow(context: AssemblyContext, input: StreamInput): StreamM
   const sources = source?.detail.sources ?? [];
   const upstreams = leader === null ? [] : mirror === null ? sources : [mirror, ...sources];
   const intake = intakeOf({ config, state, upstreams, ledFor: ledFor(leader) });
-  return {
+  const row: StreamModel = {
     key: previous?.key ?? streamKey(domain, account, name),
     domain,
     account,
@@ -99,6 +100,7 @@ export function streamRow(context: AssemblyContext, input: StreamInput): StreamM
     mirror,
     sources,
   };
+  return withDamage(row, records, previous);
 }
 
 /** In whole seconds, so that the latency of a reply does not move a time. STATSZ is small, and so the least delayed. */

@@ -26,6 +26,8 @@ export function isStreamUnchanged(
     const known = before[index];
     const replica = row.replicas[index];
     if (!known || replica?.server !== record.snapshot.name) return false;
+    // A report that repeats a shortfall confirms it.
+    if (replica.shortfall !== undefined) return false;
     // An upstream that was never seen becomes stalled over time, without any change in the reports.
     if ([record.detail.mirror, ...record.detail.sources].some((upstream) => upstream?.active === null)) return false;
     if (

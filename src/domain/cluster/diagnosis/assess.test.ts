@@ -70,21 +70,9 @@ describe('damaged replicas', () => {
     };
     return new Map([[key, comparison]]);
   };
-  const byFigures = (fullest: string) =>
-    incidentsOf({
-      code: 'replicasDiffer',
-      subjects: [{ kind: 'stream', stream: key }],
-      values: { servers: ['n3'], fullest },
-    });
 
   it('are those that lack what a complete replica has', () => {
     expect(assessed({ comparisons: compared('n2') }).damage.get(key)).toEqual(['n2']);
     expect(assessed({ comparisons: compared('n1', 'n2', 'n3') }).damage.size).toBe(0);
-  });
-
-  it('are, by the figures, on the side that lacks messages, also if it is the larger one', () => {
-    expect(assessed({ incidents: byFigures('n1') }).damage.get(key)).toEqual(['n3']);
-    expect(assessed({ incidents: byFigures('n3') }).damage.get(key)).toEqual(['n1', 'n2']);
-    expect(assessed({ incidents: byFigures('n3'), comparisons: compared('n2') }).damage.get(key)).toEqual(['n2']);
   });
 });

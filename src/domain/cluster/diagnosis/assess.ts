@@ -1,7 +1,6 @@
-import { compare, subtract } from '../../base/count';
 import { serverName, type ServerName, type StreamKey } from '../../base/ids';
 import type { Assessment, ServerAssessment } from '../model/assessment';
-import type { ClusterModel, StreamModel } from '../model/cluster-model';
+import type { ClusterModel } from '../model/cluster-model';
 import { isResponding } from '../model/presence';
 import type { Cut } from '../model/usable-votes';
 import type { TopologyModel } from '../topology/topology-model';
@@ -20,7 +19,7 @@ export interface AssessmentSources {
   readonly subjectsOf: (finding: Finding) => readonly FindingSubject[];
 }
 
-/** The missing routes, the damaged replicas and the poor leaders. */
+/** The missing routes, the replicas that a verification has found damaged, and the poor leaders. */
 export function assess(sources: AssessmentSources): Assessment {
   const open = sources.incidents.flatMap(({ findings }) => findings).filter(({ phase }) => phase === 'open');
   const servers = new Map<ServerName, ServerAssessment>();
@@ -31,10 +30,7 @@ export function assess(sources: AssessmentSources): Assessment {
     }
   for (const subject of findingsBearing(sources.incidents, 'poorLeader', 'unreliable').flatMap(sources.subjectsOf))
     if (subject.kind === 'server') servers.set(subject.server, { ...servers.get(subject.server), isPoorLeader: true });
-  const byFigures = open.flatMap((finding) => damageByFigures(finding, sources));
-  // A comparison of the messages knows better than the figures, and so comes last.
-  const damage = new Map([...byFigures, ...damageByComparison(sources)]);
-  return { servers, damage: new Map([...damage].filter(([, damaged]) => damaged.length > 0)) };
+  return { servers, damage: new Map(damageByComparison(sources).filter(([, damaged]) => damaged.length > 0)) };
 }
 
 /**
@@ -69,28 +65,6 @@ function damageByComparison({ comparisons, model }: AssessmentSources): readonly
     if (stream && isOfStream(comparison, stream)) found.push([key, damagedServers(comparison)]);
   }
   return found;
-}
-
-function damageByFigures(finding: Finding, { model, subjectsOf }: AssessmentSources): readonly Damage[] {
-  if (finding.code !== 'replicasDiffer') return [];
-  return subjectsOf(finding).flatMap((subject): readonly Damage[] => {
-    const stream = subject.kind === 'stream' ? model.streams.get(subject.stream) : undefined;
-    return stream ? [[stream.key, lackingSide(stream, finding)]] : [];
-  });
-}
-
-/** The finding names the smaller of two sides. The damaged one is that which has lost more of the messages that it stored. */
-function lackingSide({ replicas }: StreamModel, { values }: Finding): readonly ServerName[] {
-  const named = serversIn(values['servers']);
-  const reports = replicas.flatMap(({ server, state }) =>
-    server === null || state === null ? [] : [{ server, removed: subtract(state.lastSeq, state.messages) }],
-  );
-  const isFullest = (server: ServerName) => Number(server === values['fullest']);
-  const [fullest] = reports.toSorted(
-    (a, b) => compare(a.removed, b.removed) || isFullest(b.server) - isFullest(a.server),
-  );
-  const isNamedSideFuller = fullest !== undefined && named.includes(fullest.server);
-  return reports.map(({ server }) => server).filter((server) => named.includes(server) !== isNamedSideFuller);
 }
 
 function serversIn(value: Finding['values'][string] | undefined): readonly ServerName[] {

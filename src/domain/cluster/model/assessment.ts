@@ -7,8 +7,10 @@ import type { LocalMs } from '../../base/time';
  */
 export interface Assessment {
   readonly servers: ReadonlyMap<ServerName, ServerAssessment>;
-  /** For each stream, the servers whose replica lacks messages that another replica has. */
+  /** For each stream, the servers whose replica a verification has found damaged. */
   readonly damage: ReadonlyMap<StreamKey, readonly ServerName[]>;
+  /** The streams whose verification makes each replica the leader in turn. */
+  readonly verifying?: ReadonlySet<StreamKey>;
   /** The streams with an upstream whose messages do not arrive, although the link is in contact. */
   readonly stalled?: ReadonlySet<StreamKey>;
 }
@@ -27,8 +29,10 @@ export interface ServerAssessment {
 export interface ReplicaAssessment {
   /** The stream's other peers to which its server has no working route. */
   readonly cutOffFrom?: readonly ServerName[];
-  /** It lacks messages that another replica has, and will not fetch them. */
+  /** It lacks messages that another replica has, and will not fetch them: by the servers' counts, or by a verification. */
   readonly isDamaged?: true;
+  /** A verification must make it the leader, to find out whether it is still damaged. */
+  readonly isBeingVerified?: true;
 }
 
 export const noAssessment: Assessment = { servers: new Map(), damage: new Map() };

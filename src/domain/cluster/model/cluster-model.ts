@@ -213,6 +213,13 @@ export interface ReplicaModel extends ReplicaAssessment {
   readonly mark: HealthMark;
   /** Set if it cannot be asked: `store` is its leader's word, and the leader's size stands in for its own. */
   readonly byLeader?: { readonly bytes: Count | null };
+  /** Set while it reports fewer messages than another replica: its figures at that time, for a later report to confirm. */
+  readonly shortfall?: {
+    readonly lastSeq: Count;
+    readonly removed: number;
+    readonly hasGap: boolean;
+    readonly at: LocalMs;
+  };
   /** The replica's own state; the last known one if its server is not responding. */
   readonly state: StreamState | null;
   readonly asOf: LocalMs | null;

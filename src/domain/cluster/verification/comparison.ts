@@ -92,11 +92,3 @@ export function sequencesOf({ ranges, count }: ReplicaFault): string {
 export function isOfStream({ created }: DatedComparison, stream: StreamModel): boolean {
   return created === null || stream.created === null || created === stream.created;
 }
-
-/** Whether the leader's replica was found damaged, and another of the stream's intact. */
-export function hasDamagedLeader(comparisons: Comparisons | undefined, stream: StreamModel): boolean {
-  const comparison = comparisons?.get(stream.key);
-  if (comparison === undefined || !isOfStream(comparison, stream)) return false;
-  const leader = stream.replicas.find(({ role }) => role === 'leader')?.server;
-  return comparison.faults.some(({ server }) => server === leader) && rebuildSource(comparison, stream) !== null;
-}

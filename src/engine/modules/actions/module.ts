@@ -1,4 +1,3 @@
-import { ComparisonsModule } from '../comparisons/module';
 import type { Commands } from '../../../commands/create-commands';
 import type { CommandDeps } from '../../../commands/deps';
 import type { ActingTenant, ConfirmedPlan, Outcome } from '../../../domain/actions/commands/command';
@@ -145,7 +144,6 @@ export class ActionsModule implements EngineModule {
         isRequested: (...asked) => isLossRequested(modules.get(ActivityModule).activity.rows, ...asked),
       },
       failures: () => modules.get(ActivityModule).failures,
-      comparisons: () => modules.get(ComparisonsModule).all,
       leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),
       isReadOnly: () => identity().role === 'observer',
       apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,

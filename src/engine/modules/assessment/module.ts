@@ -38,9 +38,7 @@ export class AssessmentModule implements EngineModule {
     }
     const connected = this.context.transport.server?.name;
     if (connected) servers.set(serverName(connected), { ...servers.get(serverName(connected)), isConnected: true });
-    // Such a verification must make each replica the leader, to find out whether it is still damaged.
-    const { movingLeaders } = modules.get(VerificationModule);
-    const damage = new Map([...assessment.damage].filter(([stream]) => !movingLeaders.has(stream)));
-    return { servers, damage, stalled: modules.get(BalancesModule).book.copies.stalled };
+    const verifying = new Set(modules.get(VerificationModule).movingLeaders);
+    return { servers, damage: assessment.damage, verifying, stalled: modules.get(BalancesModule).book.copies.stalled };
   }
 }

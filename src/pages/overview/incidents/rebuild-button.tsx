@@ -6,7 +6,7 @@ import { literal } from '../../../text/literal';
 import { withLabel } from '../../../text/locale';
 import { useTranslation } from '../../../ui/translate';
 
-/** Opens the two steps that rebuild a stream's replicas from its leader's. */
+/** Opens the repair of a stream's replicas. */
 export function RebuildButton({ stream, isNamed }: { readonly stream: StreamKey; readonly isNamed: boolean }) {
   const { t } = useTranslation();
   const { CommandButton } = useFlows();

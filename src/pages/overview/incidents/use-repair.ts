@@ -34,9 +34,11 @@ function offers(finding: Finding, command: Command): boolean {
   // Only another verification can tell whether the repair has worked.
   if ('verifiedAt' in finding.values) return false;
   return (guides[finding.code]?.(finding) ?? []).flat().some((aid) => {
-    // Only the second step completes a rebuild. The first, down to one replica, may have cleared the finding.
-    if (aid?.kind === 'rebuild')
-      return command.kind === 'streamScale' && command.stream === aid.stream && command.replicas > 1;
+    // Scaling down to one replica does not complete a rebuild, although it may clear the finding.
+    if (aid?.kind === 'rebuild') {
+      const isRebuilding = command.kind === 'streamMove' || (command.kind === 'streamScale' && command.replicas > 1);
+      return isRebuilding && command.stream === aid.stream;
+    }
     return (
       finding.phase === 'open' &&
       aid?.kind === 'repair' &&

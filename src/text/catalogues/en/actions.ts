@@ -99,10 +99,18 @@ export default {
   repair: {
     button: 'Repair…',
     title: 'Repair replicas: {{name}}',
-    lead: 'The repair scales the stream down to the leader’s replica, then back up to R{{replicas}}, so that the other replicas are built again from the leader’s. Between the two steps, the stream has only that one replica.',
-    first: 'Step 1: scale to R1',
-    second: 'Step 2: scale to R{{replicas}}',
-    locked: 'Available once step 1 is verified.',
+    damaged_one: 'The replica on {{servers}} is damaged: it lacks messages that another replica holds.',
+    damaged_other: 'The replicas on {{servers}} are damaged: they lack messages that another replica holds.',
+    stepDown: 'New replicas are copied from the leader’s, so an intact replica must become the leader first.',
+    move: 'The repair replaces the replica on {{server}} with a copy of the leader’s on another server. The intact replicas stay.',
+    scaleDown:
+      'The repair scales the stream to R{{kept}}, and then back to R{{replicas}} by itself, so that the missing replicas are copied from the leader’s. The servers choose which replicas stay, and Conclave checks their choice.',
+    fromLeader:
+      'The repair scales the stream down to the leader’s replica, and then back to R{{replicas}} by itself, so that all other replicas are copied from the leader’s. In between, the stream has only that one replica.',
+    scaleBack: 'The stream has yet to be scaled back to R{{replicas}}.',
+    done: 'The replicas have been replaced. A verification compares them message by message.',
+    nothing:
+      'No replica is known to be damaged, missing or behind. A verification finds damage that the counts do not show.',
   },
   accounts: 'Accounts whose streams you accept losing (space-separated)',
   preflight: {
@@ -157,6 +165,7 @@ export default {
     connectionLost: 'Sent, but the connection was lost, so the outcome is unknown. Check before retrying.',
     leaderless:
       'Sent, but there is no leader now. The peers that could take over may not be responding: check the servers. If they all respond and a stream was being moved, select “Cancel change…” on its page.',
+    damagedChosen: 'The servers have chosen a damaged replica to keep or to lead. Choose Repair… in the stream’s menu.',
     otherLeader: 'The elected leader is not the server you requested.',
     elsewhere: 'The replica moved, but to a server without the requested tag.',
     stillConnected: 'The client was notified but is still connected. Not all clients reconnect when asked.',

@@ -13,7 +13,7 @@ export default {
   oneCopy: 'There is only one replica.',
   preferredUnfit: 'The selected server is not responding, is not in sync, or lacks a route to another server.',
   successorDamaged:
-    'A damaged replica would or could become the leader, and the messages that it lacks could then not be read. Rebuild it first, and verify the replicas again.',
+    'A damaged replica would or could become the leader, and the messages that it lacks could then not be read. First choose Repair… in the stream’s menu.',
   granted:
     'A server is in maintenance and may stop at any moment. This action could make more stop with it. Wait until the maintenance has ended, or cancel it.',
   nobodyThere: 'No peer in the selected cluster or with the selected tag is responding and able to take over.',
@@ -38,7 +38,7 @@ export default {
   copyAnswers: 'This replica is responding. Move it instead of removing it.',
   copySilent: 'This replica is not responding. It can be removed, but not moved.',
   leaderDamaged:
-    'A stream’s leader was found damaged, and this could copy the damage or discard an intact replica. Make an intact replica the leader first. After a repair, verify the replicas again.',
+    'A stream’s leader lacks messages, and this could copy the damage or discard an intact replica. Make an intact replica the leader first.',
   othersIncomplete:
     'Some replicas are not responding or are missing messages, so a replica that would be removed may still be needed.',
   noRoomElsewhere: 'No other server is eligible for the replica.',

@@ -58,5 +58,4 @@ export default {
   before: 'This discards replicas. Equal counts do not prove that the remaining ones are intact.',
   leaderDamaged: 'The leader’s replica was not found intact. Discarding others may lose messages permanently.',
   makeLeader: 'Make {{server}} the leader…',
-  after: 'Then verify the new replicas',
 } as const;

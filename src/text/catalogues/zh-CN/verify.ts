@@ -51,5 +51,4 @@ export default {
   before: '此操作会丢弃副本。消息数相同并不能证明其余副本完好。',
   leaderDamaged: '无法确定领导者的副本完好。丢弃其他副本可能永久丢失消息。',
   makeLeader: '让 {{server}} 成为领导者…',
-  after: '然后校验新副本',
 } as const;

@@ -1,0 +1,114 @@
+/*
+ * A replica is damaged if it lacks messages at or below its own last sequence that another replica holds. The counts in one
+ * poll do not prove that, because limits, acks and purges reach the replicas at different moments. So a shortfall counts at
+ * once only if it is in a server's first report and no removal explains it, and otherwise when a later report confirms it.
+ */
+import { approximate, compare, max, subtract, type Count } from '../../base/count';
+import type { LocalMs } from '../../base/time';
+import type { StreamState } from '../../replies/jsz';
+import type { ReplicaModel, StreamModel } from '../model/cluster-model';
+import { realSettingsOf } from '../model/real-settings';
+import { spareVotes } from '../model/usable-votes';
+import { streamVote } from '../model/votes';
+import { maxReplySpread } from '../raft/replica-status';
+import { isEmptyReplica } from '../raft/store-status';
+import type { StreamRecord } from './stream-record';
+
+type Reported = ReplicaModel & { readonly state: StreamState; readonly asOf: LocalMs };
+type Damage = Pick<ReplicaModel, 'isDamaged' | 'shortfall'>;
+
+/** Marks the replicas that the servers' counts show to be damaged. Returns the same row if their counts agree. */
+export function withDamage(
+  stream: StreamModel,
+  records: readonly StreamRecord[],
+  previous: StreamModel | undefined,
+): StreamModel {
+  const { replicas } = stream;
+  if (replicas.every(({ state }) => state !== null && isLevelWith(state, replicas[0]?.state))) return stream;
+  // With temporary settings, a new replica stores messages again that the others have removed.
+  if (realSettingsOf(stream) !== null) return stream;
+  const marked = replicas.map((replica): ReplicaModel => {
+    if (!isReported(replica)) return replica;
+    const known = previous?.replicas.find(({ server }) => server === replica.server);
+    const record = records.find(({ snapshot }) => snapshot.name === replica.server);
+    const isFirstReport = record?.source.previous?.stamp.id !== record?.stamp.id;
+    const damage = damageOf(stream, replica, known ?? {}, isFirstReport);
+    return { ...replica, ...damage, ...(isEmptyReplica(replica.store) && { isDamaged: true }) };
+  });
+  return withSpareVotes({ ...stream, replicas: marked });
+}
+
+/** Counts only the votes of replicas that are intact and reach each other. */
+export function withSpareVotes(stream: StreamModel): StreamModel {
+  if (!stream.spare || stream.replicas.every(({ isDamaged, cutOffFrom }) => !isDamaged && !cutOffFrom)) return stream;
+  const vote = streamVote(stream);
+  return { ...stream, spare: vote && Math.max(0, spareVotes(vote)) };
+}
+
+function damageOf(stream: StreamModel, own: Reported, known: Damage, isFirstReport: boolean): Damage {
+  const others = stream.replicas.filter((one) => one !== own && one.presence.kind === 'answering');
+  const fuller = others.filter(isUpToDate).filter(({ state }) => lacking(own.state, state) > 0);
+  const removed = removedBy(own.state);
+  // A replica that lacks fewer messages than before has been rebuilt.
+  const earlier = known.shortfall !== undefined && removed >= known.shortfall.removed ? known.shortfall : undefined;
+  const unchanged =
+    earlier === undefined ? {} : { shortfall: earlier, ...(known.isDamaged && { isDamaged: true as const }) };
+  if (fuller.length === 0) {
+    const isCleared = others.length > 0 && others.every((one) => isNoFuller(one, own));
+    return isCleared ? {} : unchanged;
+  }
+  const hasGapAgainst = ({ state }: Reported) => removesInOrder(stream) && lackingWithin(own.state, state) > 0;
+  const hasReached = ({ state }: Reported, lastSeq: Count) => compare(state.lastSeq, lastSeq) >= 0;
+  const { lastSeq } = own.state;
+  const shortfall = { lastSeq, removed, hasGap: fuller.some(hasGapAgainst), at: own.asOf };
+  const hasAll = (one: Reported) => removedBy(one.state) === 0 && hasReached(one, lastSeq);
+  if (isFirstReport && (shortfall.hasGap || fuller.some(hasAll))) return { shortfall, isDamaged: true };
+  if (earlier === undefined) return { shortfall };
+  const later = fuller.filter((one) => one.asOf - earlier.at >= maxReplySpread && hasReached(one, earlier.lastSeq));
+  if (later.length === 0) return unchanged;
+  const hasGapAgain = (one: Reported) => earlier.hasGap && hasGapAgainst(one);
+  const isDamaged = later.some((one) => removedBy(one.state) < earlier.removed || hasGapAgain(one));
+  return { shortfall, ...(isDamaged && { isDamaged }) };
+}
+
+function isLevelWith(state: StreamState, other: StreamState | null | undefined): boolean {
+  return state.lastSeq === other?.lastSeq && state.messages === other.messages;
+}
+
+function isReported(replica: ReplicaModel): replica is Reported {
+  return replica.state !== null && replica.asOf !== null;
+}
+
+/** A replica that is behind may yet remove what it has more of. */
+function isUpToDate(replica: ReplicaModel): replica is Reported {
+  const { store, log, contact } = replica;
+  const isBehind = store.kind === 'behind' || store.kind === 'atMost' || log.kind === 'behind';
+  return isReported(replica) && !isBehind && contact.kind !== 'lost';
+}
+
+/** A report from a later poll says nothing about a busy stream: it has removed more in the meantime. */
+function isNoFuller(other: ReplicaModel, own: Reported): boolean {
+  if (!isReported(other)) return true;
+  const isComparable = other.asOf - own.asOf < maxReplySpread || compare(other.state.lastSeq, own.state.lastSeq) <= 0;
+  return isComparable && lacking(own.state, other.state) <= 0;
+}
+
+/** Its settings remove messages only from the start, or one for each that is stored. */
+function removesInOrder({ config }: StreamModel): boolean {
+  return config?.retention === 'limits' && config.other['allow_msg_ttl'] !== true;
+}
+
+function removedBy({ lastSeq, messages }: StreamState): number {
+  return approximate(subtract(lastSeq, messages));
+}
+
+/** How many more messages the other replica holds, without those beyond this one's last sequence. */
+function lacking(own: StreamState, other: StreamState): number {
+  const beyond = max(subtract(other.lastSeq, own.lastSeq), 0);
+  return approximate(subtract(subtract(other.messages, beyond), own.messages));
+}
+
+/** The same, also without those before this one's first sequence. */
+function lackingWithin(own: StreamState, other: StreamState): number {
+  return lacking(own, other) - approximate(max(subtract(own.firstSeq, other.firstSeq), 0));
+}
