@@ -49,9 +49,9 @@ test(
     await expect(dialog).toContainText('scales the stream to R2, and then back to R3');
     await dialog.getByLabel('Confirmation').fill('SHORT');
     await dialog.getByRole('button', { name: 'Scale to R2' }).click();
-    await expect(dialog).toContainText('The replicas have been replaced.', { timeout: 90_000 });
+    // The stream is scaled back although the dialog is closed.
     await page.keyboard.press('Escape');
-    expect([...(await copiesOf()).values()]).toEqual([20, 20, 20]);
+    await expect.poll(async () => [...(await copiesOf()).values()], { timeout: 90_000 }).toEqual([20, 20, 20]);
     await expect.poll(() => offeredActions(page), { timeout: 20_000 }).not.toContain('Repair…');
   },
 );

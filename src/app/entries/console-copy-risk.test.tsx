@@ -141,22 +141,22 @@ it('the page of a stream with temporary settings offers to set them back', async
   for (const text of ['retention', 'interest']) await says(text);
 });
 
-describe('a repair, which scales to R1 and back', () => {
-  const openRepair = (version: string) =>
-    openConsole(
-      code,
-      clusterOf(version, 'interest', ['n1', 'n2'], { num_replicas: 3, ...noRoom }),
-      'streams/APP/A?action=repair',
-    );
+describe('the repair of a stuck replica, which scales to R1 and back', () => {
+  function openRepair(version: string) {
+    const cluster = generateCluster({ servers: 3, streams: 0, accounts: ['APP'], imports: ['APP'], version });
+    const config = { retention: 'interest', num_replicas: 3, ...noRoom };
+    addStream(cluster, 'APP', 'A', ['n1', 'n2'], { config }).behind.set('n2', 50);
+    return openConsole(code, cluster, 'streams/APP/A?action=repair');
+  }
 
-  it('does not begin if its second step would be refused', async () => {
+  it('does not begin if scaling back would be refused', async () => {
     await openRepair('2.15.3');
     await says(noSafeWay);
-    expect(dialog().textContent).not.toContain('Step 1');
+    expect(dialog().textContent).not.toContain('Scale to R1');
   });
 
-  it('names the risk of its second step before the first', async () => {
+  it('names the risk of scaling back before it scales down', async () => {
     await openRepair('2.11.17');
-    for (const text of ['crashes before the new replicas are in sync', 'Step 1']) await says(text);
+    for (const text of ['crashes before the new replicas are in sync', 'Scale to R1']) await says(text);
   });
 });
