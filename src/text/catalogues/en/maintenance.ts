@@ -181,8 +181,8 @@ export default {
     remaining: 'Remaining',
     moving_one: '{{count}} stream is moving.',
     moving_other: '{{count}} streams are moving.',
-    blocked_one: '{{count}} stream cannot be moved automatically. Open the evacuation to see why, and what to do.',
-    blocked_other: '{{count}} streams cannot be moved automatically. Open the evacuation to see why, and what to do.',
+    blocked_one: '{{count}} stream cannot be moved automatically. The evacuation says why, and what to do.',
+    blocked_other: '{{count}} streams cannot be moved automatically. The evacuation says why, and what to do.',
   },
   meta: {
     open: '{{server}} is the meta leader. When it steps down, the peers elect a new one.',

@@ -161,7 +161,7 @@ export default {
   replicas: {
     remaining: '剩余',
     moving_other: '{{count}} 个流正在迁移。',
-    blocked_other: '{{count}} 个流无法自动迁移。请打开迁空面板，查看原因和处理方法。',
+    blocked_other: '{{count}} 个流无法自动迁移。迁空面板会说明原因和处理方法。',
   },
   meta: {
     open: '{{server}} 是元数据组领导者。它让位后，对等节点会选出新的领导者。',
