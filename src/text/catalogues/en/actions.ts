@@ -104,9 +104,9 @@ export default {
     stepDown: 'New replicas are copied from the leader’s, so an intact replica must become the leader first.',
     move: 'The repair replaces the replica on {{server}} with a copy of the leader’s on another server. The intact replicas stay.',
     scaleDown:
-      'The repair scales the stream to R{{kept}}, and then back to R{{replicas}} by itself, so that the missing replicas are copied from the leader’s. The servers choose which replicas stay, and Conclave checks their choice.',
+      'The repair scales the stream to R{{kept}}, and then back to R{{replicas}} automatically, so that the missing replicas are copied from the leader’s. The servers choose which replicas stay, and Conclave checks their choice.',
     fromLeader:
-      'The repair scales the stream down to the leader’s replica, and then back to R{{replicas}} by itself, so that all other replicas are copied from the leader’s. In between, the stream has only that one replica.',
+      'The repair scales the stream down to the leader’s replica, and then back to R{{replicas}} automatically, so that all other replicas are copied from the leader’s. In between, the stream has only that one replica.',
     scaleBack: 'The stream has yet to be scaled back to R{{replicas}}.',
     done: 'The replicas have been replaced. A verification compares them message by message.',
     nothing:
