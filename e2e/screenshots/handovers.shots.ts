@@ -92,9 +92,12 @@ test('a stream is converted, and a mirror takes over from a site that fails', as
   await finished();
   await save(page, 'converted');
   await page.keyboard.press('Escape');
+  await goTo(page, 'streams/APP/INVOICES_CONVERTING', 'central');
+  await expect(page.getByText('This is the previous copy of INVOICES.')).toBeVisible(patient);
+  await save(page, 'previous-copy');
 
   await goTo(page, 'streams/APP/SALES_STANDBY', 'central');
-  await expect(page.getByTestId('failover-loss')).toContainText('would lose nothing', patient);
+  await expect(page.getByTestId('failover-loss')).toContainText('The mirror is copying', patient);
   await save(page, 'mirror');
   await goTo(page, 'overview', 'central');
   await expect(verdictOf(page)).toHaveText('Healthy', patient);
