@@ -59,7 +59,7 @@ Single sign-on with OpenID Connect, which needs --url and --auth-roles (docs/ope
   --oidc-ca FILE              the provider's private CA
   --oidc-scopes LIST          default: those of "email profile groups offline_access" that the provider lists
   --oidc-auth-params QUERY    further parameters of a sign-in, such as prompt=consent
-  --oidc-name-claim NAME      default email
+  --oidc-name-claim NAME      default: email, if the provider has verified it
   --oidc-groups-claim NAME    default groups
 
 From other machines, which needs one of these ways to sign in (docs/operate/deploy.md):

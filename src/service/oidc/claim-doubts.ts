@@ -5,21 +5,17 @@ import type { OidcSetup } from './oidc-setup';
 
 const maxGroupsNamed = 20;
 
-const uncheckedAddress =
-  'The identity provider sends no claim "email_verified", so Conclave cannot tell whether an address belongs to the person who signs in. If people can set their own address there, use --oidc-name-claim with a claim that they cannot choose: oid at Entra ID, otherwise sub.';
-
 /** What the administrator should know about a sign-in that the provider has accepted, as lines for the log. */
 export function doubtsAbout(
   claims: ProviderClaims,
   person: NamedPerson,
   setup: ClaimNames & Pick<OidcSetup, 'roles'>,
 ): readonly string[] {
-  const doubts = setup.nameClaim === 'email' && claims['email_verified'] === undefined ? [uncheckedAddress] : [];
   const file = setup.roles();
-  if (!file.ok) return doubts;
+  if (!file.ok) return [];
   const lacksGroups = claimAt(claims, setup.groupsClaim) === undefined;
-  if (lacksGroups && hasGroupLines(file.value)) return [...doubts, missingGroups(claims, person, setup)];
-  return hasLineFor(person, file.value) ? doubts : [...doubts, missingLine(person, setup)];
+  if (lacksGroups && hasGroupLines(file.value)) return [missingGroups(claims, person, setup)];
+  return hasLineFor(person, file.value) ? [] : [missingLine(person, setup)];
 }
 
 function missingGroups(claims: ProviderClaims, { name }: NamedPerson, { groupsClaim }: ClaimNames): string {

@@ -4,17 +4,27 @@ import { isOutsideName, type NamedPerson } from '../access/roles-file';
 import type { OidcSetup } from './oidc-setup';
 
 export type ProviderClaims = Readonly<Record<string, unknown>>;
-export type ClaimNames = Pick<OidcSetup, 'nameClaim' | 'groupsClaim'>;
+export type ClaimNames = Pick<OidcSetup, 'nameClaim' | 'groupsClaim' | 'needsVerifiedAddress'>;
 
-/** The name or the groups in an ID token, if the UserInfo endpoint does not repeat them. */
+/** The needed claims of an ID token, if the UserInfo endpoint does not repeat them. */
 export interface KeptClaims {
   readonly claims: ProviderClaims;
   /** When that token expires (ms since 1970). */
   readonly expiresAt: number;
 }
 
-export function hasNameAndGroups(claims: ProviderClaims, { nameClaim, groupsClaim }: ClaimNames): boolean {
-  return [nameClaim, groupsClaim].every((name) => claimAt(claims, name) !== undefined);
+function neededClaims({ nameClaim, groupsClaim, needsVerifiedAddress }: ClaimNames): readonly string[] {
+  return needsVerifiedAddress ? [nameClaim, groupsClaim, 'email_verified'] : [nameClaim, groupsClaim];
+}
+
+export function hasAllClaims(claims: ProviderClaims, names: ClaimNames): boolean {
+  return neededClaims(names).every((name) => claimAt(claims, name) !== undefined);
+}
+
+/** UserInfo is the later word. An ID token vouches only for its own address. */
+export function combineClaims(idToken: ProviderClaims, userInfo: ProviderClaims): ProviderClaims {
+  const claims = { ...idToken, ...userInfo };
+  return claims['email'] === idToken['email'] ? claims : { ...claims, email_verified: userInfo['email_verified'] };
 }
 
 /**
@@ -24,19 +34,22 @@ export function hasNameAndGroups(claims: ProviderClaims, { nameClaim, groupsClai
 export function claimsToKeep(
   idToken: KeptClaims | null,
   userInfo: ProviderClaims,
-  { nameClaim, groupsClaim }: ClaimNames,
+  names: ClaimNames,
 ): KeptClaims | null {
   if (idToken === null) return null;
-  const kept = [nameClaim, groupsClaim]
+  const kept = neededClaims(names)
     .map((name) => [name, claimAt(idToken.claims, name)] as const)
     .filter(([name, value]) => value !== undefined && claimAt(userInfo, name) === undefined);
-  return kept.length === 0 ? null : { claims: Object.fromEntries(kept), expiresAt: idToken.expiresAt };
+  if (kept.length === 0) return null;
+  const claims = Object.fromEntries(kept);
+  const vouchedFor = 'email_verified' in claims ? { email: idToken.claims['email'] } : {};
+  return { claims: { ...claims, ...vouchedFor }, expiresAt: idToken.expiresAt };
 }
 
 /** Fails with sentences for the log. */
 export function personInClaims(
   claims: ProviderClaims,
-  { nameClaim, groupsClaim }: ClaimNames,
+  { nameClaim, groupsClaim, needsVerifiedAddress }: ClaimNames,
 ): Result<NamedPerson, string> {
   const name = claimAt(claims, nameClaim);
   if (typeof name !== 'string' || !isOutsideName(name))
@@ -47,12 +60,17 @@ export function personInClaims(
   const verified = claims['email_verified'];
   if (nameClaim === 'email' && (verified === false || verified === 'false'))
     return err(`The provider has not verified the address ${name}. ${unverifiedAdvice}`);
+  if (needsVerifiedAddress && verified !== true && verified !== 'true')
+    return err(`The provider does not say that it has verified the address ${name}. ${uncheckedAdvice}`);
   const groups = [claimAt(claims, groupsClaim)].flat().filter((group) => typeof group === 'string');
   return ok({ name: name.normalize(), groups: groups.map((group) => group.normalize()) });
 }
 
 const unverifiedAdvice =
   'Its claim "email_verified" is false. Mark the address as verified at the provider, or set --oidc-name-claim to a claim that people cannot choose, such as sub. authentik sends false for everyone until its scope mapping for "email" is changed. See docs/operate/identity-providers.md.';
+
+const uncheckedAdvice =
+  'It sends no claim "email_verified". Set --oidc-name-claim to a claim that people cannot choose: oid at Entra ID, otherwise sub. If nobody can choose their address there, give --oidc-name-claim email.';
 
 /** By its own name, which may be a URL, or by a path such as `realm_access.roles`. */
 export function claimAt(claims: ProviderClaims, name: string): unknown {

@@ -20,6 +20,8 @@ export interface OidcSetup {
   /** Added to the request with which a browser is sent to the provider. */
   readonly parameters: Readonly<Record<string, string>>;
   readonly nameClaim: string;
+  /** Whoever names the claim has chosen to trust it. The default counts only if the provider vouches for it. */
+  readonly needsVerifiedAddress: boolean;
   readonly groupsClaim: string;
   readonly roles: RolesFile;
 }
@@ -49,6 +51,7 @@ export function readOidcSetup(
     scopes: flags['oidc-scopes']?.match(/[^\s,;]+/g) ?? null,
     parameters: parameters.value,
     nameClaim: flags['oidc-name-claim'] ?? 'email',
+    needsVerifiedAddress: flags['oidc-name-claim'] === undefined,
     groupsClaim: flags['oidc-groups-claim'] ?? 'groups',
     roles,
   };

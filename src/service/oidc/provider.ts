@@ -3,7 +3,14 @@ import type { DurationMs } from '../../domain/base/time';
 import { err, ok, type Result } from '../../lib/result';
 import type { NamedPerson } from '../access/roles-file';
 import { doubtsAbout } from './claim-doubts';
-import { claimsToKeep, hasNameAndGroups, personInClaims, type KeptClaims, type ProviderClaims } from './claims';
+import {
+  claimsToKeep,
+  combineClaims,
+  hasAllClaims,
+  personInClaims,
+  type KeptClaims,
+  type ProviderClaims,
+} from './claims';
 import type { OidcSetup } from './oidc-setup';
 import { faultOfProvider, faultOfUserInfo, type ProviderFault } from './provider-fault';
 import { orThrow, providerFetch } from './provider-fetch';
@@ -112,7 +119,7 @@ export class IdentityProvider {
 
   /** Asks the UserInfo endpoint for what a new ID token lacks. `earlier` stands in if there is none. */
   async identify({ tokens, idToken }: Issued, earlier: KeptClaims | null): Asked<Identified> {
-    const isComplete = idToken !== null && hasNameAndGroups(idToken.claims, this.setup);
+    const isComplete = idToken !== null && hasAllClaims(idToken.claims, this.setup);
     const userInfo = isComplete ? ok({}) : await this.#userInfo(tokens);
     if (!userInfo.ok) return userInfo;
     const kept = claimsToKeep(idToken ?? earlier, userInfo.value, this.setup);
@@ -121,7 +128,7 @@ export class IdentityProvider {
       const text = `Its ID token has expired, and only that token held "${names}". Have the provider renew the ID token, or send the same at its UserInfo endpoint.`;
       return err({ isDenial: true, text });
     }
-    const claims = { ...(idToken ?? kept)?.claims, ...userInfo.value };
+    const claims = combineClaims((idToken ?? kept)?.claims ?? {}, userInfo.value);
     const person = personInClaims(claims, this.setup);
     if (!person.ok) return err({ isDenial: true, text: person.error });
     return ok({ person: person.value, kept, doubts: doubtsAbout(claims, person.value, this.setup) });

@@ -25,7 +25,12 @@ const login = { user: 'admin', password: 'correct horse battery' };
 const hour = 3_600_000;
 const { now } = Date;
 
-async function serviceWith(like: ProviderName, { hasRecipe = true, roles = '@dev:viewer' } = {}) {
+const byAddress = ['--oidc-name-claim=email'];
+
+async function serviceWith(
+  like: ProviderName,
+  { hasRecipe = true, roles = '@dev:viewer', args = [] as readonly string[] } = {},
+) {
   const [folder, port] = [makeTemporaryFolder(), await choosePort()];
   const url = `http://127.0.0.1:${port}`;
   let skipped = 0;
@@ -44,16 +49,13 @@ async function serviceWith(like: ProviderName, { hasRecipe = true, roles = '@dev
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text, { mode: 0o600 });
   const recipe: readonly string[] = providerModes[like].recipe;
-  const line = readCommandLine(
-    provider.args.filter((arg) => hasRecipe || !recipe.includes(arg)),
-    {
-      CONCLAVE_CONTEXT: join(folder, 'nats.json'),
-      CONCLAVE_STATE: join(folder, 'state'),
-      CONCLAVE_PORT: String(port),
-      CONCLAVE_URL: url,
-      CONCLAVE_AUTH_ROLES: join(folder, 'roles'),
-    },
-  );
+  const line = readCommandLine([...provider.args.filter((arg) => hasRecipe || !recipe.includes(arg)), ...args], {
+    CONCLAVE_CONTEXT: join(folder, 'nats.json'),
+    CONCLAVE_STATE: join(folder, 'state'),
+    CONCLAVE_PORT: String(port),
+    CONCLAVE_URL: url,
+    CONCLAVE_AUTH_ROLES: join(folder, 'roles'),
+  });
   const { terminal, output } = recordingTerminal();
   const log = serviceLog('text', terminal, systemClock());
   const setup = valueOf(readSetup(valueOf(line), {}, { build: 'today', pagesFolder: folder }, log));
@@ -191,18 +193,23 @@ describe('Entra ID', patient, () => {
     expect(await after(confirmation.lasts, browser)).toEqual(['noRole']);
   });
 
-  it('without it has the log explain unchecked addresses and too many groups', async () => {
-    const { signIn, standing, provider, output } = await serviceWith('entra', { hasRecipe: false });
+  it('is refused without it, because it does not vouch for an address, and the log says what to set', async () => {
+    const { signIn, standing, output } = await serviceWith('entra', { hasRecipe: false });
+    expect(await standing(await signIn())).toBe('providerRefused');
+    expect(output()).toMatch(/no claim "email_verified".*oid.*--oidc-name-claim email/);
+  });
+
+  it('has the log explain too many groups', async () => {
+    const { signIn, standing, provider, output } = await serviceWith('entra', { hasRecipe: false, args: byAddress });
     provider.behaviour.idToken = { groups: undefined, _claim_names: { groups: 'src1' } };
     expect(await standing(await signIn())).toBe('noRole');
-    expect(output()).toMatch(/no claim "email_verified".*oid/);
     expect(output()).toMatch(/"_claim_names".*--oidc-groups-claim roles/);
   });
 
   it.each(['refreshes', 'renewsIdToken'])(
     'keeps the groups of an ID token until it expires (%s: false)',
     async (what) => {
-      const { signIn, after, provider } = await serviceWith('entra', { hasRecipe: false });
+      const { signIn, after, provider } = await serviceWith('entra', { hasRecipe: false, args: byAddress });
       Object.assign(provider.behaviour, { [what]: false });
       const browser = await signIn();
       expect(await after(confirmation.lasts, browser)).toEqual([200]);
