@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
+import { browserKeyHeader } from '../src/domain/session/access/sign-in';
 import { startReceiver } from '../src/testing/webhook-receiver';
 import { chooseAction, chooseTriage } from './support/action-menu';
 import { expectCleanInBothThemes } from './support/axe';
@@ -146,7 +147,14 @@ test('a backup can be fetched only from its own cluster', async ({ page }) => {
   const backup = await saving;
   expect(backup.suggestedFilename()).toMatch(/^us-ORDERS-/);
   expect(await readFile(await backup.path(), 'latin1')).toMatch(/"messages": ?2\b/);
-  const statusOf = (address: string) => page.evaluate(async (url) => (await fetch(url)).status, address);
+  const statusOf = (address: string) =>
+    page.evaluate(
+      async ({ url, header }) => {
+        const headers = { [header]: localStorage.getItem('conclave.browser-key') ?? '' };
+        return (await fetch(url, { headers })).status;
+      },
+      { url: address, header: browserKeyHeader },
+    );
   expect(await statusOf(backup.url())).toBe(200);
   expect(await statusOf(backup.url().replace('/us/', '/eu/'))).toBe(404);
 });

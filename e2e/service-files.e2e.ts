@@ -11,6 +11,7 @@ import { askApp, createStream } from '../src/testing/account-api';
 import { tarOf } from '../src/testing/backups';
 import { chooseAction } from './support/action-menu';
 import { goTo } from './support/console';
+import { ask } from './support/service-client';
 import { expect, test } from './support/test';
 
 let cluster: Cluster;
@@ -94,6 +95,11 @@ test('a file is uploaded, backed up, restored and downloaded unchanged', async (
   const backup = await saveWith(page, 'Back up');
   expect(backup.suggestedFilename()).toMatch(/^OBJ_files-\d{8}T\d{6}Z\.tar$/);
   const tar = new Uint8Array(await readFile(await backup.path()));
+
+  // What the browser sends to the other ports of this machine opens nothing.
+  const elsewhere = (await page.context().cookies('http://127.0.0.1:1/')).map(({ name, value }) => `${name}=${value}`);
+  expect(elsewhere).toHaveLength(1);
+  expect((await ask(service, 'GET', '/session', { origin: service.url, cookie: elsewhere.join() })).status).toBe(401);
 
   // Knowing the address is not enough.
   const own = { 'Sec-Fetch-Site': 'same-origin' };

@@ -53,9 +53,10 @@ test('without a webhook the overview says so, and only a signed-in browser gets 
   const service = await startService((await start(demoCluster())).serviceOptions('admin'));
   await page.goto(service.address);
   await expect(page.getByTestId('webhook')).toContainText('start the service with --webhook-file');
-  expect(await (await page.goto(`${service.url}/metrics`))?.text()).toContain('conclave_connected ');
 
   const { cookie } = await signIn(service, service.address);
+  const typed = await ask(service, 'GET', '/metrics', { cookie, 'sec-fetch-site': 'none' });
+  expect(typed.body).toContain('conclave_connected ');
   const refused = [{}, { authorization: 'Bearer null' }, { cookie, 'sec-fetch-site': 'same-site' }];
   for (const headers of refused) expect((await ask(service, 'GET', '/metrics', headers)).status).toBe(401);
   expect((await ask(service, 'POST', '/webhook', { cookie, origin: 'http://127.0.0.1:1' })).status).toBe(403);

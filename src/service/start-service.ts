@@ -79,6 +79,7 @@ export async function startService(
     sockets.close();
     server.close();
     server.closeAllConnections();
+    await sessions.close();
     await walls.close();
     await opened.value.close();
   };

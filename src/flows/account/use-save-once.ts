@@ -35,7 +35,7 @@ async function save(content: FinishedFile, name: string): Promise<boolean> {
   return true;
 }
 
-/** A link reports no failure, so this asks first. A frame has no cookie for a link, and fetches the file itself. */
+/** A link reports no failure and may need a cookie of its own, so this asks first. A frame fetches the file itself. */
 async function saveDownload({ address }: DownloadLink, name: string): Promise<boolean> {
   const byLink = canFollowLinks();
   const reply = await askService(address, byLink ? { query: { check: '' } } : {});

@@ -27,7 +27,7 @@ export interface Admission {
   readonly isBrief?: boolean;
   /** Ends the session, and returns the `Set-Cookie` header that removes it. Absent if the service cannot end it. */
   readonly signOut?: () => Promise<string>;
-  /** A `Set-Cookie` header that extends a session which must not expire while it is in use. */
+  /** A `Set-Cookie` header that extends a session which must not expire while it is in use, or encrypts its cookie. */
   readonly renewal?: string;
   /** Call whenever one of the session's pages shows that it is alive. */
   readonly noteContact?: () => void;

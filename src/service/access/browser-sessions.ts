@@ -1,20 +1,26 @@
 import type { IncomingMessage } from 'node:http';
 import { isDeepStrictEqual } from 'node:util';
+import type { DurationMs } from '../../domain/base/time';
 import type { Person } from '../../domain/session/access/roles';
 import { err, ok } from '../../lib/result';
 import { Serial } from '../../lib/serial';
 import type { AccessLog } from '../log/access-log';
 import { admitWhile, type Admission, type Decision } from './admission';
-import { readGrant, type Grant } from './grant';
+import { credentialOf, type CredentialFile } from './credentials';
+import { readGrant, type Grant, type StampedGrant } from './grant';
 import type { Secrets } from './secrets';
 import type { Site } from './site';
 
 /** Says whom a grant lets in now. */
 export type PersonOf = (grant: Grant, token: string) => Decision<Person> | Promise<Decision<Person>>;
 
+/** How often the files of people are looked at while nobody asks (ms). */
+const lookEvery: DurationMs = 1000;
+
 /** The browsers that people have signed in. Each has one cookie, whichever way it signed in. */
 export class BrowserSessions {
-  readonly #starts = new Serial();
+  readonly #changes = new Serial();
+  readonly #timers: NodeJS.Timeout[] = [];
 
   constructor(
     private readonly site: Site,
@@ -36,7 +42,8 @@ export class BrowserSessions {
         await this.tokens.useUp(token);
         return this.site.cookie('', 0);
       };
-      if (decision.ok) return ok({ ...decision.value, signOut });
+      const renewal = this.site.isExposed(request, token) ? { renewal: this.#cookie(request, token) } : {};
+      if (decision.ok) return ok({ ...decision.value, ...renewal, signOut });
       const suspended = decision.error.status === 401 ? null : await this.#grantOf(token);
       return suspended === null ? decision : err({ ...decision.error, session: { name: suspended.name, signOut } });
     }
@@ -51,17 +58,51 @@ export class BrowserSessions {
 
   /** Ends the session that the browser has, and returns the `Set-Cookie` header of a new one. */
   start(request: IncomingMessage, grant: Grant, enclosure?: string): Promise<string> {
-    return this.#starts.run(async () => {
+    return this.#changes.run(async () => {
       const token = await this.tokens.issue(JSON.stringify(grant));
       if (enclosure !== undefined) await this.tokens.enclose(token, enclosure);
       await this.end(this.site.cookies(request));
       this.log.signedIn(request, grant);
-      return this.site.cookie(token, this.tokens.lifetime);
+      return this.#cookie(request, token);
     });
   }
 
   async end(tokens: readonly string[]): Promise<void> {
     for (const token of tokens) await this.tokens.useUp(token);
+  }
+
+  /**
+   * Returns the same file. Whenever it has changed, the sign-ins whose line is gone are withdrawn for good, so that
+   * putting the line back does not revive them. They are kept, to tell each browser why it is refused.
+   */
+  follow(file: CredentialFile, isByFile: (grant: StampedGrant) => boolean): CredentialFile {
+    let seen: ReturnType<CredentialFile> | null = null;
+    const look = () => {
+      const now = file();
+      if (now !== seen && now.ok) this.#withdraw((grant) => isByFile(grant) && credentialOf(grant, now.value) === null);
+      seen = now;
+      return now;
+    };
+    look();
+    this.#timers.push(setInterval(look, lookEvery));
+    return look;
+  }
+
+  close(): Promise<void> {
+    for (const timer of this.#timers) clearInterval(timer);
+    return this.#changes.idle();
+  }
+
+  #withdraw(isGone: (grant: StampedGrant) => boolean): void {
+    const change = (note: string) => {
+      const grant = readGrant(note);
+      return grant !== null && 'stamp' in grant && isGone(grant) ? JSON.stringify({ ...grant, stamp: '' }) : note;
+    };
+    void this.#changes.run(() => this.tokens.changeNotes(change));
+  }
+
+  #cookie(request: IncomingMessage, token: string): string {
+    return this.site.sessionCookie(request, token, this.tokens.lifetime);
   }
 
   async #personOf(token: string, personOf: PersonOf): Promise<Decision<Person>> {
@@ -70,6 +111,7 @@ export class BrowserSessions {
   }
 
   async #grantOf(token: string): Promise<Grant | null> {
+    await this.#changes.idle();
     const note = await this.tokens.noteOf(token);
     return note === null ? null : readGrant(note);
   }

@@ -4,7 +4,7 @@ import { err, ok } from '../../lib/result';
 import type { Place } from '../http/place';
 import type { Decision } from './admission';
 import type { Entries, EntryFormat } from './entry-file';
-import { isName, type Grant } from './grant';
+import { isName, type Grant, type StampedGrant } from './grant';
 import { readLineRoles, rightsIn, unknownLabels, type LineRoles } from './line-roles';
 import { passwordHashPattern } from './password-hash';
 import { noRole, unreadable, withdrawn } from './refusals';
@@ -38,6 +38,12 @@ export function grantOf(by: 'password' | 'token', name: string, { hash }: Creden
   return { by, name, stamp: digest(hash) };
 }
 
+/** `null`: the line that the person signed in by is gone, or has another password or token. */
+export function credentialOf({ name, stamp }: StampedGrant, entries: Entries<Credential>): Credential | null {
+  const credential = entries.get(name);
+  return credential !== undefined && digest(credential.hash) === stamp ? credential : null;
+}
+
 /** Whom a grant of this kind lets in, according to the file as it is now. */
 export function holderOf(
   grant: Grant,
@@ -48,9 +54,8 @@ export function holderOf(
   if (grant.by !== by) return null;
   const file = credentials();
   if (!file.ok) return err(unreadable);
-  const credential = file.value.get(grant.name);
-  if (credential === undefined || digest(credential.hash) !== grant.stamp)
-    return err({ ...withdrawn, person: grant.name });
+  const credential = credentialOf(grant, file.value);
+  if (credential === null) return err({ ...withdrawn, person: grant.name });
   const rights = rightsIn(credential.roles, cluster.labelInRoles);
   return rights === undefined ? err(noRole(grant.name)) : ok({ name: grant.name, ...rights });
 }

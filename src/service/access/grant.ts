@@ -13,7 +13,7 @@ const grantSchema = v.variant('by', [
     role: v.picklist(roles),
     account: v.pipe(v.string(), v.transform(accountId)),
   }),
-  // The role is the file's, at each request. `stamp` changes with the password or token.
+  // The role is the file's, at each request. `stamp` changes with the password or token, and is emptied for good then.
   v.object({ by: v.picklist(['password', 'token']), name: v.string(), stamp: v.string() }),
   // What the provider has said since is enclosed with the secret.
   v.object({ by: v.literal('oidc'), name: v.string(), subject: v.string() }),
@@ -21,6 +21,7 @@ const grantSchema = v.variant('by', [
 
 /** Whom a code or a cookie lets in, and how they proved it. */
 export type Grant = v.InferOutput<typeof grantSchema>;
+export type StampedGrant = Extract<Grant, { readonly stamp: string }>;
 
 /** `null` if the note is damaged. Secrets from before there were roles have none, and are an administrator's. */
 export function readGrant(note: string): Grant | null {

@@ -59,6 +59,18 @@ export class Secrets {
     });
   }
 
+  /** Replaces each note by what `change` returns for it. A secret whose note changes loses its enclosure. */
+  changeNotes(change: (note: string) => string): Promise<void> {
+    return this.#uses.run(async () => {
+      for (const file of await stateFilesIn(this.folder)) {
+        const stored = await read(file);
+        if (stored === null || !this.#isCurrent(stored)) continue;
+        const note = change(stored.note);
+        if (note !== stored.note) await replaceOrHold(file, note);
+      }
+    });
+  }
+
   async #makeRoom(note: string): Promise<void> {
     const alike: Stored[] = [];
     for (const file of await stateFilesIn(this.folder)) {
@@ -134,4 +146,9 @@ export function isSame(one: string, other: string): boolean {
 
 export function bearerOf({ headers }: IncomingMessage): string | null {
   return /^Bearer +(\S+)$/i.exec(headers.authorization ?? '')?.[1] ?? null;
+}
+
+/** The subprotocols that a socket offers, which is where a page can put a secret. */
+export function protocolsOf({ headers }: IncomingMessage): readonly string[] {
+  return (headers['sec-websocket-protocol'] ?? '').split(',').map((word) => word.trim());
 }

@@ -1,8 +1,11 @@
 import type { IncomingMessage } from 'node:http';
 import type { DurationMs } from '../../domain/base/time';
+import { browserKeyHeader, browserKeyProtocol } from '../../domain/session/access/sign-in';
 import { isLoopback } from './addresses';
 import type { HttpRefusal } from './admission';
+import { decrypt, encrypt } from './cipher';
 import type { Exposure } from './exposure';
+import { protocolsOf } from './secrets';
 
 /** Where browsers reach the service. `X-Forwarded-Host` and its like are never read, because anyone can send them. */
 export class Site {
@@ -68,8 +71,35 @@ export class Site {
     return `${this.#cookieName(kind)}=${value}; ${attributes}; SameSite=${sameSite}`;
   }
 
+  /** The cookie of a sign-in. Every server on this host receives it, so it is encrypted if the page has a key. */
+  sessionCookie(request: IncomingMessage, token: string, lifetime: DurationMs, kind = ''): string {
+    const key = browserKeyOf(request);
+    return this.cookie(key === null ? token : encrypt(token, key), lifetime, kind);
+  }
+
+  /** Whether the page has a key, but a cookie that works without it. */
+  isExposed(request: IncomingMessage, token: string): boolean {
+    return browserKeyOf(request) !== null && this.#sentCookies(request, '').includes(token);
+  }
+
+  /**
+   * A link carries no key, so these `Set-Cookie` headers let one through to the path of this request, which no other
+   * server may be able to guess.
+   */
+  cookiesForLink(request: IncomingMessage): readonly string[] {
+    const [path = ''] = (request.url ?? '').split('?');
+    if (!/^[\w/-]+$/.test(path)) return [];
+    const attributes = `Path=${this.prefix}${path}; Max-Age=${String(linkLasts / 1000)}; HttpOnly; SameSite=Strict`;
+    const tokens = this.#sentCookies(request, '').flatMap((value) => opened(value, request) ?? []);
+    return tokens.map((token) => `${this.#cookieName('')}=${token}; ${attributes}`);
+  }
+
   /** Another server on this host can set a cookie of the same name, so there may be several. */
-  cookies({ headers }: IncomingMessage, kind = ''): readonly string[] {
+  cookies(request: IncomingMessage, kind = ''): readonly string[] {
+    return this.#sentCookies(request, kind).map((value) => opened(value, request) ?? value);
+  }
+
+  #sentCookies({ headers }: IncomingMessage, kind: string): readonly string[] {
     const start = `${this.#cookieName(kind)}=`;
     const cookies = (headers.cookie ?? '').split(';').map((cookie) => cookie.trim());
     const values = cookies.filter((cookie) => cookie.startsWith(start)).map((cookie) => cookie.slice(start.length));
@@ -94,6 +124,21 @@ export class Site {
 
 /** Each costs a look at the disk. */
 const maxCookies = 8;
+/** As long as a download is kept (ms). */
+const linkLasts: DurationMs = 3_600_000;
+
+function browserKeyOf(request: IncomingMessage): string | null {
+  const start = `${browserKeyProtocol}.`;
+  const offered = protocolsOf(request).find((word) => word.startsWith(start));
+  const key = request.headers[browserKeyHeader] ?? offered?.slice(start.length);
+  return typeof key === 'string' ? key : null;
+}
+
+/** `null`: the cookie is not encrypted with the key of this request. */
+function opened(cookie: string, request: IncomingMessage): string | null {
+  const key = browserKeyOf(request);
+  return key === null ? null : decrypt(cookie, key);
+}
 
 /** Without `--url`, the service is reached on this machine, at the address and port that it listens on. */
 export function siteOf({ url, address }: Exposure, port: number): Site {

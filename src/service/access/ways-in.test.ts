@@ -1,13 +1,17 @@
 import { BlockList } from 'node:net';
-import { expect, it, vi } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { err, ok } from '../../lib/result';
+import { browserKeyHeader } from '../../domain/session/access/sign-in';
 import { requestFrom } from '../../testing/http-request';
 import { valueOf } from '../../testing/nats-home';
 import { temporaryFolder } from '../../testing/state-folder';
 import type { Place } from '../http/place';
 import { AccessLog } from '../log/access-log';
 import type { ServiceSetup } from '../read-setup';
+import type { AccessSetup } from './access-setup';
+import type { Proof } from './admission';
 import { BrowserSessions } from './browser-sessions';
+import { hashToken, newToken, tokensFile, type CredentialFile } from './credentials';
 import { Gate } from './gate';
 import { rolesFile } from './roles-file';
 import { browserTokens } from './secrets';
@@ -15,6 +19,34 @@ import { Site } from './site';
 import { waysForPeople } from './ways-in';
 
 const intact = ok(new Map([valueOf(rolesFile.readLine('bob:viewer'))]));
+const withKey = { [browserKeyHeader]: 'a'.repeat(32) };
+
+function gateWith(access: Partial<AccessSetup>, folder = temporaryFolder()) {
+  const proxies = new BlockList();
+  proxies.addAddress('127.0.0.1');
+  const setup = {
+    standingCode: 'code',
+    access: { adminPassword: null, passwords: null, tokens: null, identity: null, proxies, ...access },
+  } as ServiceSetup;
+  const site = new Site(new URL('http://127.0.0.1:4280'));
+  const terminal = { say: vi.fn(), warn: vi.fn(), explain: vi.fn() };
+  const log = new AccessLog(terminal, proxies);
+  const sessions = new BrowserSessions(site, browserTokens(folder), log);
+  onTestFinished(() => sessions.close());
+  const gate = new Gate(site, waysForPeople(sessions, folder, setup, terminal, null), null, log);
+  const place = { target: new URL('http://page/'), cluster: { labelInRoles: 'prod' } } as unknown as Place;
+  const requestWith = (headers: Record<string, string>, user = '') => {
+    const request = requestFrom('127.0.0.1', { user: [user] });
+    request.headers = { host: '127.0.0.1:4280', origin: site.url, ...headers };
+    return request;
+  };
+  return {
+    folder,
+    admit: (headers: Record<string, string>, user?: string) => gate.admit(requestWith(headers, user), place),
+    signIn: async (proof: Proof, headers = {}) =>
+      valueOf(await gate.signIn(proof, requestWith(headers), place))?.split(';')[0] ?? '',
+  };
+}
 
 it.each([
   ['a person with a role', 'bob', intact, 'viewer'],
@@ -22,22 +54,50 @@ it.each([
   ['nobody', '', intact, 'administrator'],
   ['a person whose role cannot be read', 'bob', err({ problem: 'Broken.', next: '' }), 'administrator'],
 ])("with an administrator's cookie, a proxy that names %s", async (_who, name, roles, role) => {
-  const proxies = new BlockList();
-  proxies.addAddress('127.0.0.1');
-  const identity = { userHeader: 'user', groupsHeader: undefined, roles: () => roles };
-  const setup = {
-    standingCode: 'code',
-    access: { adminPassword: null, passwords: null, tokens: null, identity, proxies },
-  } as ServiceSetup;
-  const site = new Site(new URL('http://127.0.0.1:4280'));
-  const terminal = { say: vi.fn(), warn: vi.fn(), explain: vi.fn() };
-  const [folder, log] = [temporaryFolder(), new AccessLog(terminal, proxies)];
-  const sessions = new BrowserSessions(site, browserTokens(folder), log);
-  const gate = new Gate(site, waysForPeople(sessions, folder, setup, terminal, null), null, log);
-  const place = { target: new URL('http://page/'), cluster: { labelInRoles: 'prod' } } as unknown as Place;
-  const request = requestFrom('127.0.0.1', { user: [name] });
-  request.headers = { host: '127.0.0.1:4280', origin: site.url };
-  const cookie = valueOf(await gate.signIn({ kind: 'code', code: 'code' }, request, place));
-  request.headers.cookie = cookie?.split(';')[0];
-  expect(valueOf(await gate.admit(request, place)).person.role).toBe(role);
+  const identity = { userHeader: 'user', groupsHeader: undefined, groupsSeparator: ',', roles: () => roles };
+  const { signIn, admit } = gateWith({ identity });
+  const cookie = await signIn({ kind: 'code', code: 'code' });
+  expect(valueOf(await admit({ cookie }, name)).person.role).toBe(role);
 });
+
+it('a cookie that was set for a browser with a key is worthless without that key', async () => {
+  const { signIn, admit } = gateWith({});
+  const cookie = await signIn({ kind: 'code', code: 'code' }, withKey);
+  const senders = [withKey, {}, { [browserKeyHeader]: 'b'.repeat(32) }];
+  const decisions = await Promise.all(senders.map((headers) => admit({ ...headers, cookie })));
+  expect(decisions.map((decision) => decision.ok)).toEqual([true, false, false]);
+});
+
+it('a cookie that was set without a key is replaced once a page shows its key', async () => {
+  const { signIn, admit } = gateWith({});
+  const earlier = await signIn({ kind: 'code', code: 'code' });
+  const cookie = valueOf(await admit({ ...withKey, cookie: earlier })).renewal?.split(';')[0] ?? '';
+  expect(valueOf(await admit({ ...withKey, cookie })).renewal).toBeUndefined();
+  expect((await admit({ cookie })).ok).toBe(false);
+});
+
+it.each(['a request', 'time alone', 'a start'])(
+  'a sign-in stays ended when its line is put back, after %s has shown that it was gone',
+  async (witness) => {
+    vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const tokens = { ann: newToken(), bob: newToken() };
+    const fileOf = (...names: readonly (keyof typeof tokens)[]) =>
+      ok(new Map(names.map((name) => valueOf(tokensFile.readLine(`${name}:viewer:${hashToken(tokens[name])}`)))));
+    let file: ReturnType<CredentialFile> = fileOf('ann', 'bob');
+    const { signIn, admit, folder } = gateWith({ tokens: () => file });
+    const ann = { cookie: await signIn({ kind: 'token', token: tokens.ann }) };
+    const bob = { cookie: await signIn({ kind: 'token', token: tokens.bob }) };
+    file = err({ problem: 'Broken.', next: '' });
+    await admit(bob);
+
+    file = fileOf('bob');
+    if (witness === 'a request') await admit(bob);
+    if (witness === 'time alone') vi.advanceTimersByTime(1000);
+    const service = witness === 'a start' ? gateWith({ tokens: () => file }, folder) : { admit };
+    file = fileOf('ann', 'bob');
+    expect(await service.admit(ann)).toMatchObject(err({ status: 401 }));
+    expect((await service.admit(bob)).ok).toBe(true);
+    expect((await admit({ cookie: await signIn({ kind: 'token', token: tokens.ann }) })).ok).toBe(true);
+  },
+);

@@ -13,12 +13,19 @@ import { bearerWay, tokenWay } from './token-way';
 export function waysForPeople(
   sessions: BrowserSessions,
   stateFolder: string,
-  { standingCode, access: { adminPassword, passwords, tokens, identity, proxies } }: ServiceSetup,
+  { standingCode, access }: ServiceSetup,
   terminal: Terminal,
   provider: WayIn | null,
 ): readonly WayIn[] {
+  const { identity, proxies } = access;
+  const isFirst = (name: string) => name === firstAdministrator && access.adminPassword !== null;
+  const adminPassword =
+    access.adminPassword && sessions.follow(access.adminPassword, ({ by, name }) => by === 'password' && isFirst(name));
+  const passwords =
+    access.passwords && sessions.follow(access.passwords, ({ by, name }) => by === 'password' && !isFirst(name));
+  const tokens = access.tokens && sessions.follow(access.tokens, ({ by }) => by === 'token');
   const others = passwords ?? adminPassword;
-  const fileFor = others && ((name: string) => (name === firstAdministrator && adminPassword) || others);
+  const fileFor = others && ((name: string) => (isFirst(name) && adminPassword) || others);
   const bearer = tokens === null ? [] : [bearerWay(tokens)];
   const cookies = [
     addressWay(sessions, oneTimeCodes(stateFolder), standingCode),

@@ -10,7 +10,7 @@ import { signInHeaders } from '../../domain/session/access/sign-in';
 import { err, ok } from '../../lib/result';
 import type { HttpRefusal, WayIn } from '../access/admission';
 import { rightsKey } from '../access/holder';
-import { bearerOf, digest } from '../access/secrets';
+import { bearerOf, digest, protocolsOf } from '../access/secrets';
 import { filesPath } from '../files/addresses';
 import type { FrameTokens } from './frame-tokens';
 
@@ -49,7 +49,7 @@ export function frameWay(tokens: FrameTokens): WayIn {
 
 /** `null`: the request is not a frame's. */
 function presentedToken(request: IncomingMessage, { searchParams }: URL): string | null {
-  const protocols = (request.headers['sec-websocket-protocol'] ?? '').split(',').map((word) => word.trim());
+  const protocols = protocolsOf(request);
   const token = [...protocols, bearerOf(request)].find((word) => word?.startsWith(frameTokenPrefix));
   return token ?? (searchParams.has(frameParameter) || protocols.includes(frameProtocol) ? '' : null);
 }

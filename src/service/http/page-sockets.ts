@@ -4,6 +4,7 @@ import { WebSocketServer, type WebSocket } from 'ws';
 import { limitsOf, tenantLimits } from '../../contract/limits';
 import type { DurationMs } from '../../domain/base/time';
 import { frameProtocol } from '../../domain/session/access/frame-tokens';
+import { browserKeyProtocol } from '../../domain/session/access/sign-in';
 import type { Admission, HttpRefusal } from '../access/admission';
 import type { Gate } from '../access/gate';
 import { holderKey, rightsKey } from '../access/holder';
@@ -61,12 +62,14 @@ export class PageSockets {
       refuse(connection, admitted.ok ? tooManyPages : admitted.error);
       return;
     }
-    const { person } = admitted.value;
+    const { person, renewal } = admitted.value;
     if (person.account !== undefined && cluster.hasSharedPrefix) {
       refuse(connection, noTenants);
       return;
     }
-    socketServer(limitsOf(person).messageBytes).handleUpgrade(request, connection, head, (socket) => {
+    const server = socketServer(limitsOf(person).messageBytes);
+    if (renewal !== undefined) server.on('headers', (headers) => headers.push(`Set-Cookie: ${renewal}`));
+    server.handleUpgrade(request, connection, head, (socket) => {
       const reach = async () =>
         (await this.gate.clustersOf({ request, target }, this.clusters, 'startHandover')).map(({ id }) => id);
       const close = cluster.servePage(socket, target.searchParams.get('build'), person, reach);
@@ -140,7 +143,8 @@ function socketServer(maxPayload: number): WebSocketServer {
   const chunkSize = Math.min(maxPayload / 4, largestChunk);
   const perMessageDeflate = { zlibDeflateOptions: { level: 1 }, zlibInflateOptions: { chunkSize } };
   // By default the first is sent back, which may be a token.
-  const handleProtocols = (offered: Set<string>) => offered.has(frameProtocol) && frameProtocol;
+  const handleProtocols = (offered: Set<string>) =>
+    [frameProtocol, browserKeyProtocol].find((name) => offered.has(name)) ?? false;
   return new WebSocketServer({ noServer: true, clientTracking: false, maxPayload, perMessageDeflate, handleProtocols });
 }
 

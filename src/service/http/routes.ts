@@ -37,7 +37,7 @@ export interface RouteDeps extends TokensRouteDeps {
 
 const noMetricsToken: HttpRefusal = {
   status: 401,
-  text: 'Send the token of --metrics-token-file as "Authorization: Bearer TOKEN", or use a signed-in browser.',
+  text: 'Send the token of --metrics-token-file or of --auth-tokens as "Authorization: Bearer TOKEN".',
 };
 
 /** Handles every request that is not for a WebSocket. */
@@ -88,9 +88,10 @@ async function serve(deps: RouteDeps, call: HttpCall): Promise<void> {
   else if (path === frameTokensPath || path.startsWith(`${frameTokensPath}/`))
     await guarded('issueFrameTokens', (issuer) => serveFrameTokens(deps, call, issuer));
   else if (path.startsWith(`/${filesPath}`))
-    await guarded('transferFiles', ({ person }) =>
-      serveFileRequest(cluster.calls, holderKey(person), target, request, response),
-    );
+    await guarded('transferFiles', ({ person }) => {
+      if (target.searchParams.has('check')) response.setHeader('Set-Cookie', deps.gate.site.cookiesForLink(request));
+      return serveFileRequest(cluster.calls, holderKey(person), target, request, response);
+    });
   // The service applies the other settings itself. This one is public anyway, in a header.
   else if (path === '/config.json') sendJson(response, { embed: { origins: cluster.frameOrigins } });
   else sendFile(deps.pages, path, request, response);

@@ -24,14 +24,18 @@ export function sessionOfWall(id: string): string {
  */
 export function wallWay(site: Site, walls: Walls): WayIn {
   const kindOf = ({ id }: StoredWall) => `wall-${id}`;
-  const setCookie = (wall: StoredWall, value: string, lifetime = cookieLifetime) =>
-    site.cookie(value, lifetime, kindOf(wall));
+  const setCookie = (wall: StoredWall, request: IncomingMessage, value: string) =>
+    site.sessionCookie(request, value, cookieLifetime, kindOf(wall));
 
   function wallAt({ target, cluster }: Place, ifUnknown: HttpRefusal): Result<StoredWall, HttpRefusal> {
     const wall = walls.find(target.searchParams.get('wall') ?? '');
     if (wall?.cluster !== cluster.id) return err(ifUnknown);
     if (!wall.isRevoked) return ok(wall);
-    return err({ status: 410, text: 'This wall was revoked.', headers: { 'Set-Cookie': setCookie(wall, '', 0) } });
+    return err({
+      status: 410,
+      text: 'This wall was revoked.',
+      headers: { 'Set-Cookie': site.cookie('', 0, kindOf(wall)) },
+    });
   }
 
   async function admit(wall: StoredWall, request: IncomingMessage): Promise<Result<Admission, HttpRefusal>> {
@@ -42,7 +46,7 @@ export function wallWay(site: Site, walls: Walls): WayIn {
         person: { name: session, role: 'wall' },
         session,
         isStillValid: () => Promise.resolve(walls.isOpenedBy(wall, cookie)),
-        renewal: setCookie(wall, cookie),
+        renewal: setCookie(wall, request, cookie),
         noteContact: () => walls.noteContact(wall),
       });
     }
@@ -64,7 +68,7 @@ export function wallWay(site: Site, walls: Walls): WayIn {
       // A kiosk opens its used address at every start.
       if (cookie === null) return (await admit(wall.value, request)).ok ? ok(null) : err(invalidCode);
       await walls.save();
-      return ok(setCookie(wall.value, cookie));
+      return ok(setCookie(wall.value, request, cookie));
     },
   };
 }

@@ -1,4 +1,6 @@
 import { frameParameter, frameProtocol } from '../../domain/session/access/frame-tokens';
+import { browserKeyHeader, browserKeyProtocol } from '../../domain/session/access/sign-in';
+import { browserKey } from './browser-key';
 
 /** How a page says who it is, besides the cookies that its browser adds. */
 interface Presentation {
@@ -21,11 +23,15 @@ export function ownWall(): string | null {
   return location.pathname.endsWith('/wall.html') ? new URLSearchParams(location.search).get('wall') : null;
 }
 
-/** A person's page adds nothing, a wall its id, and a frame its token. */
+/** A person's page adds the browser's key if it has one, a wall also its id, and a frame only its token. */
 export function presentation(token = frameToken): Presentation {
   if (token === null) {
     const wall = ownWall();
-    return { query: wall === null ? {} : { wall }, headers: {}, protocols: [] };
+    const query = wall === null ? {} : { wall };
+    const key = browserKey();
+    if (key === null) return { query, headers: {}, protocols: [] };
+    const protocols = [browserKeyProtocol, `${browserKeyProtocol}.${key}`];
+    return { query, headers: { [browserKeyHeader]: key }, protocols };
   }
   const query = { [frameParameter]: '' };
   if (token === '') return { query, headers: {}, protocols: [] };

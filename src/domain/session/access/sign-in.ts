@@ -38,6 +38,14 @@ export const signInHeaders = {
   holder: 'Conclave-Holder',
 } as const;
 
+/**
+ * Browsers send a cookie to every port of its host, but keep storage for one origin. A page that sends a key from its
+ * storage in this header gets cookies that only this key opens.
+ */
+export const browserKeyHeader = 'conclave-browser-key';
+/** A socket can have no header, so it offers this subprotocol, and as a second one the same with a dot and the key. */
+export const browserKeyProtocol = 'conclave-browser';
+
 /** Of the service. A browser starts with `return`, the page to come back to, and optionally `afresh`. */
 export const oidcPaths = { start: '/oidc/start', callback: '/oidc/callback' } as const;
 
