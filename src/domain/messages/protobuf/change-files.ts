@@ -1,4 +1,4 @@
-import { create } from '@bufbuild/protobuf';
+import { create, equals } from '@bufbuild/protobuf';
 import { FileDescriptorProtoSchema, type FileDescriptorProto } from '@bufbuild/protobuf/wkt';
 import { type Result, err, ok } from '../../../lib/result';
 import { decodeText } from '../../../lib/unicode-text';
@@ -20,27 +20,57 @@ interface ReadFile {
   readonly text?: string;
 }
 
-/** Returns an account's descriptors with these files, each in place of one with the same name and package. */
+/** Returns an account's descriptors with these files, each in place of its earlier version. */
 export async function addSchemaFiles(
   descriptors: string,
   chosen: readonly SchemaFile[],
 ): Promise<Result<string, SchemaFault>> {
-  const files = new Map<string, ReadFile>(storedFiles(descriptors).map((file) => [file.name, { file }]));
+  const added: ReadFile[] = [];
   for (const one of chosen) {
     const read = await readSchemaFile(one);
     if (!read.ok) return read;
     for (const { file, ...rest } of read.value) {
       const kept = essentialsOf(file);
       if (wellKnownFiles.some(({ name }) => name === kept.name)) continue;
-      files.delete(kept.name);
-      files.set(kept.name, { ...rest, file: kept });
+      const isRepeated = added.some((other) => equals(FileDescriptorProtoSchema, other.file, kept));
+      if (!isRepeated) added.push({ ...rest, file: kept });
     }
+  }
+  const addedFiles = added.map(({ file }) => file);
+  const remaining = storedFiles(descriptors).filter((file) => !isEarlierVersion(file, addedFiles));
+  const files = new Map<string, ReadFile>(remaining.map((file) => [file.name, { file }]));
+  for (const one of added) {
+    one.file.name = freeName(one.file.name, files);
+    files.set(one.file.name, one);
   }
   const stored = compile([...files.values()].map(({ file }) => file));
   if (stored.ok || !('name' in stored.error)) return stored;
   const { file, name, kind } = stored.error;
   const written = kind === 'duplicate' ? name.slice(name.lastIndexOf('.') + 1) : name;
   return err({ ...stored.error, line: lineNaming(files.get(file)?.text ?? '', written) });
+}
+
+/** Files of different folders can have one name and package, so only their types tell them apart. */
+function isEarlierVersion(stored: FileDescriptorProto, added: readonly FileDescriptorProto[]): boolean {
+  const ofPackage = added.filter((file) => file.package === stored.package);
+  if (!ofPackage.some(({ name }) => withoutNumber(name) === withoutNumber(stored.name))) return false;
+  const addedTypes = new Set(ofPackage.flatMap(typesOf));
+  const storedTypes = typesOf(stored);
+  return storedTypes.length === 0 || storedTypes.some((name) => addedTypes.has(name));
+}
+
+function typesOf({ messageType, enumType }: FileDescriptorProto): readonly string[] {
+  return [...messageType, ...enumType].map(({ name }) => name);
+}
+
+function freeName(name: string, taken: ReadonlyMap<string, unknown>): string {
+  let free = name;
+  for (let number = 2; taken.has(free); number += 1) free = `${name} (${String(number)})`;
+  return free;
+}
+
+function withoutNumber(name: string): string {
+  return name.replace(/ \(\d+\)$/, '');
 }
 
 /** Fails if another file uses its types. */

@@ -116,12 +116,25 @@ describe('schema files', () => {
 
   it('can be added one after another, replaced, and removed unless they are used', async () => {
     const both = valueOf(await addSchemaFiles(await compiled(money), [sampleFile('shop/order.proto')]));
-    const again = valueOf(await addSchemaFiles(both, [sampleFile('shop.binpb'), money]));
+    const again = valueOf(await addSchemaFiles(both, [sampleFile('shop.binpb')]));
     expect(new ProtobufTypes(again).names).toEqual(shop.names);
     expect(removeSchemaFile(both, 'shop/common/money.proto')).toMatchObject({ error: { kind: 'unknownType' } });
     expect(new ProtobufTypes(valueOf(removeSchemaFile(both, 'shop/v1/order.proto'))).names).toEqual([
       'shop.common.Money',
     ]);
+  });
+
+  it('of one name and package are all kept, and each is replaced only by its own new version', async () => {
+    const events = (...names: string[]) => proto('events.proto', ...names.map((name) => `message ${name} {}`));
+    const namesIn = (descriptors: string) => new ProtobufTypes(descriptors).names.toSorted();
+    const both = await compiled(events('Order'), events('User', 'Old'), events('Order'));
+    expect(namesIn(both)).toEqual(['Old', 'Order', 'User']);
+    const three = valueOf(await addSchemaFiles(both, [events('Stock')]));
+    const renewed = valueOf(await addSchemaFiles(three, [events('User', 'New')]));
+    expect(namesIn(renewed)).toEqual(['New', 'Order', 'Stock', 'User']);
+    expect(await addSchemaFiles('', [events('Order', 'A'), events('Order', 'B')])).toMatchObject({
+      error: { kind: 'duplicate', name: 'Order' },
+    });
   });
 
   it('need no import that only defines options, and may be saved as Windows does', async () => {

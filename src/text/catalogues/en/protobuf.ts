@@ -23,7 +23,7 @@ export default {
   notSaved: 'The change could not be saved. Try again.',
   files: {
     title: 'Files',
-    lead: 'Add .proto files together with those that they import, or a descriptor set. The well-known types are built in. A file replaces one with the same name and package.',
+    lead: 'Add .proto files together with those that they import, or a descriptor set. The well-known types are built in. A file replaces one with the same name and package if they share a type.',
     add: 'Add files…',
     addFolder: 'Add a folder…',
     types_one: '{{count}} type',

@@ -21,7 +21,7 @@ export default {
   notSaved: '无法保存更改。请重试。',
   files: {
     title: '文件',
-    lead: '添加 .proto 文件及其导入的文件，或添加描述符集。已内置常用类型（well-known types）。文件会替换名称和包都相同的文件。',
+    lead: '添加 .proto 文件及其导入的文件，或添加描述符集。已内置常用类型（well-known types）。文件会替换名称和包都相同且有共同类型的文件。',
     add: '添加文件…',
     addFolder: '添加文件夹…',
     types_other: '{{count}} 个类型',
