@@ -170,10 +170,14 @@ it('gives a tenant only its own failed messages, within its budget, and a viewer
       actor: { person: 'ann' },
     })),
   );
+  expect(plainJson(await ann.list())).toContain('app says no');
+  expect(plainJson(await vera.list())).not.toContain('says no');
   for (const query of [
     failureQuery({ text: 'private' }),
     failureQuery({ subject: 'SAME.private' }),
     failureQuery({}, 'subject'),
+    failureQuery({}, 'reason'),
+    failureQuery({ reason: { event: 'messageTerminated', why: 'app says no' } }),
   ])
     expect(await vera.ask('listFailures', query)).toMatchObject({ error: { code: 'notAvailable' } });
 

@@ -70,7 +70,7 @@ const filter = limited(
     subject: v.nullable(text),
     text: v.pipe(v.string(), v.maxLength(maxSearchTextLength)),
   }),
-  (rights, read) => !needsContents(read) || mayRead(rights),
+  (rights, read) => (!needsContents(read) && read.reason === null) || mayRead(rights),
 );
 const selection = { filter, only: v.nullable(refs(maxSelectedFailures)) };
 
@@ -96,12 +96,15 @@ const request = {
 };
 
 export const failuresContract = {
-  /** Without the right to read messages, it can neither search them nor group them by subject. */
+  /** Without the right to read messages, it can neither search them nor tell them apart by subject or reason. */
   listFailures: operation({
     access: ofAccount('viewer', 'read'),
     args: shape<FailureQuery>({
       filter,
-      groupBy: limited(v.nullable(v.picklist(failureGroupings)), (rights, by) => by !== 'subject' || mayRead(rights)),
+      groupBy: limited(
+        v.nullable(v.picklist(failureGroupings)),
+        (rights, by) => by === null || by === 'consumer' || mayRead(rights),
+      ),
       offset: upTo(Number.MAX_SAFE_INTEGER),
     }),
     value: typed<FailureListing>(),

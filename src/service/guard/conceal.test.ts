@@ -29,6 +29,34 @@ test('the audit log names a key only to those who may read keys', () => {
   expect(isTold({ role: 'operator', scopes: ['read', 'publish'] })).toBe(false);
 });
 
+test.each([
+  [
+    'the filter of a purge',
+    'audit',
+    {
+      command: { kind: 'streamPurge', stream: 'S', filter: 'ev.patient-3' },
+      request: { subject: '$JS.API.STREAM.PURGE.S', body: '{"filter":"ev.patient-3"}' },
+      end: null,
+    },
+  ],
+  [
+    'the subject of a deleted message',
+    'audit',
+    {
+      command: { kind: 'messageDelete', stream: 'S', sequence: 7 },
+      before: { leader: 'n1', members: [], asked: '1\n2\nev.patient-3' },
+      end: { after: { leader: 'n1', members: [], asked: '1\n2\nev.patient-3' } },
+    },
+  ],
+  ['the reason for terminating a message', 'activity', { kind: 'messageTerminated', from: 'patient-3 is unknown' }],
+] as const)('%s is shown only to those who may read messages', (_what, topic, row) => {
+  const rows = [{ handle: 1, row }];
+  const patch = { type: 'patch', watch: 1, topic, epoch: 1, seq: 1, count: 1, rows, gone: [], last: true } as const;
+  const isTold = (rights: Rights) => JSON.stringify(concealFrom({ name: 'bob', ...rights }, patch)).includes('patient');
+  expect(roles.filter((role) => isTold({ role }))).toEqual(['operator', 'administrator']);
+  expect(isTold({ role: 'operator', scopes: ['read', 'stream-delete'] })).toBe(false);
+});
+
 test('the filter of a reader of keys is shown only to those who may read keys', () => {
   const row = (durable: boolean, key: string) => ({
     handle: 1,

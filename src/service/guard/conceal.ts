@@ -3,6 +3,8 @@ import { createHmac, randomBytes } from 'node:crypto';
 import { may } from '../../contract/contract';
 import { groupOf, type ActivityRow } from '../../domain/actions/audit/activity';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
+import type { PlanBasis } from '../../domain/actions/commands/command';
+import { isRemoval } from '../../domain/cluster/diagnosis/work/advisories';
 import type { Finding, FindingValue } from '../../domain/cluster/diagnosis/finding';
 import type { Incident } from '../../domain/cluster/diagnosis/incident';
 import type { Person } from '../../domain/session/access/roles';
@@ -13,19 +15,22 @@ import { withoutKeysInFilters } from './conceal-keys';
 const aboutClients: readonly string[] = ['client', 'user', 'users', 'address', 'addresses'];
 const concealed = '•••';
 const streamingRun = v.object({ task: v.object({ kind: v.literal('streamingMove') }) });
+const failureListing = v.looseObject({
+  states: v.object({}),
+  rows: v.array(v.looseObject({ why: v.nullable(v.string()) })),
+});
 const idKey = randomBytes(32);
 
 /** A message from the engine without what this person may not learn. `null`: nothing is left. */
 export function concealFrom(person: Person, whole: FromEngine): FromEngine | null {
   // Editing a consumer takes its real filter.
-  const message =
+  const filtered =
     may(person, 'query:message') || may(person, 'query:streamConsumers') ? whole : withoutKeysInFilters(whole);
+  const message = may(person, 'query:message') ? filtered : withoutContents(filtered);
   // An internal error may quote anything, also from another page's request. The service prints it.
   if (message.type === 'fault') return null;
   if (message.type === 'res' && !message.ok && message.error.code === 'bug' && !may(person, 'recording'))
     return { ...message, error: { code: 'bug', detail: '' } };
-  if (message.type === 'patch' && message.topic === 'audit' && !may(person, 'query:message'))
-    return { ...message, rows: message.rows.map(({ handle, row }) => ({ handle, row: withoutItem(row) })) };
   if (message.type === 'patch' && message.topic === 'runs' && !may(person, 'watch:move'))
     return { ...message, rows: message.rows.filter(({ row }) => !v.is(streamingRun, row)) };
   // Whoever may not list the clients learns of no user or address in any other way.
@@ -39,11 +44,42 @@ export function incidentFor(person: Person, incident: Incident): Incident {
   return may(person, 'clients') ? incident : anonymousIncident(incident);
 }
 
-/** Subjects, keys and the names of objects are an account's contents. */
-function withoutItem(row: unknown): AuditEntry {
-  // oxlint-disable-next-line typescript/consistent-type-assertions -- a patch has the rows of its topic
-  const entry = row as AuditEntry;
-  return 'item' in entry.command ? { ...entry, command: { ...entry.command, item: concealed } } : entry;
+/** An account's contents include subjects, keys, the names of objects, and what a client says about a message. */
+function withoutContents(message: FromEngine): FromEngine {
+  if (message.type === 'res' && message.ok && v.is(failureListing, message.value)) {
+    const rows = message.value.rows.map((row) => ({ ...row, why: withoutReason(row.why) }));
+    return { ...message, value: { ...message.value, rows } };
+  }
+  if (message.type !== 'patch' || (message.topic !== 'audit' && message.topic !== 'activity')) return message;
+  /* oxlint-disable typescript/consistent-type-assertions -- a patch has the rows of its topic */
+  const conceal = (row: unknown) =>
+    message.topic === 'audit' ? entryWithoutSubjects(row as AuditEntry) : eventWithoutReason(row as ActivityRow);
+  /* oxlint-enable typescript/consistent-type-assertions */
+  return { ...message, rows: message.rows.map(({ handle, row }) => ({ handle, row: conceal(row) })) };
+}
+
+function entryWithoutSubjects(entry: AuditEntry): AuditEntry {
+  const { command, request, before, end } = entry;
+  if ('item' in command) return { ...entry, command: { ...command, item: concealed } };
+  if (command.kind === 'streamPurge' && command.filter !== null)
+    return {
+      ...entry,
+      command: { ...command, filter: concealed },
+      request: request && { ...request, body: concealed },
+    };
+  if (command.kind !== 'messageDelete') return entry;
+  // The basis tells the message by its subject.
+  const withoutSubject = (basis: PlanBasis) => ({ ...basis, asked: concealed });
+  return { ...entry, before: withoutSubject(before), end: end && { ...end, after: withoutSubject(end.after) } };
+}
+
+function eventWithoutReason(row: ActivityRow): ActivityRow {
+  return row.kind === 'messageTerminated' ? { ...row, from: withoutReason(row.from) } : row;
+}
+
+/** The server's own reasons quote nothing. */
+function withoutReason(why: string | null): string | null {
+  return why === null || isRemoval({ why }) ? why : concealed;
 }
 
 function anonymousStatus({ identity, problem, ...rest }: EngineStatus): EngineStatus {

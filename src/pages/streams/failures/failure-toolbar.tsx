@@ -25,7 +25,7 @@ export function FailureToolbar({ view: { choices, choose }, listing, hasConsumer
   const mayRead = useFlows().FailedMessageDialog !== undefined;
   const { state, narrowing, groupBy, text } = choices;
   const states = failureStates.filter((one) => one === state || listing.states[one] > 0);
-  const groupings = failureGroupings.filter((one) => (one === 'subject' ? mayRead : one === 'reason' || hasConsumer));
+  const groupings = failureGroupings.filter((one) => (one === 'consumer' ? hasConsumer : mayRead));
   const counted = (word: string, count: number) => withLabel(word, formatCount(count));
   return (
     <div className="flex shrink-0 flex-wrap items-center gap-x-3 gap-y-2 border-b border-line px-3 py-2">
@@ -58,16 +58,18 @@ export function FailureToolbar({ view: { choices, choose }, listing, hasConsumer
         {mayRead && (
           <FilterField label={t('failures:search')} value={text} onValue={(typed) => choose({ text: typed })} />
         )}
-        <Select
-          label={t('failures:grouping')}
-          labelHidden
-          value={groupBy ?? ''}
-          options={[
-            { value: '' as const, label: t('failures:groupBy.none') },
-            ...groupings.map((value) => ({ value, label: t(`failures:groupBy.${value}`) })),
-          ]}
-          onValue={(value) => choose({ groupBy: value === '' ? null : value })}
-        />
+        {groupings.length > 0 && (
+          <Select
+            label={t('failures:grouping')}
+            labelHidden
+            value={groupBy ?? ''}
+            options={[
+              { value: '' as const, label: t('failures:groupBy.none') },
+              ...groupings.map((value) => ({ value, label: t(`failures:groupBy.${value}`) })),
+            ]}
+            onValue={(value) => choose({ groupBy: value === '' ? null : value })}
+          />
+        )}
       </div>
     </div>
   );
