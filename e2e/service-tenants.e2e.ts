@@ -7,6 +7,7 @@ import { allOpenConnections, type ClientList } from '../src/domain/cluster/model
 import type { StreamModel } from '../src/domain/cluster/model/cluster-model';
 import { trendKinds } from '../src/domain/cluster/trends/trend';
 import type { FailureListing } from '../src/domain/failures/listing';
+import { scopes } from '../src/domain/session/access/scopes';
 import { plainJson } from '../src/lib/plain-json';
 import { failureQuery } from '../src/testing/engine/failing';
 import { goTo, waitForOverview } from './support/console';
@@ -60,7 +61,7 @@ async function act(page: Visitor, command: Readonly<Record<string, unknown>>) {
 for (const [own, other] of pairs) {
   test(`a tenant of ${own.account} has its own account, and nothing of another`, async () => {
     const page = pages[own.mark];
-    const expected = manualAnswers({ role, account: own.account }, 'frame');
+    const expected = manualAnswers({ role, account: own.account, scopes }, 'frame');
     const foreign = await world.prepare(other, pages[other.mark]);
     const absent = JSON.parse(JSON.stringify(foreign).replaceAll(other.account, 'ABSENT')) as Targets;
     const audited = () => new Set(witness.rows<AuditEntry>('audit').map(({ id }) => id));

@@ -22,7 +22,18 @@ const ada = {
   name: 'ada',
   project: 'Orders',
   role: /** @type {const} */ ('operator'),
-  scopes: ['read', 'messages', 'publish', 'stepdown', 'peer-remove', 'stream-create', 'stream-edit', 'stream-delete'],
+  scopes: [
+    'read',
+    'messages',
+    'publish',
+    'subscribe',
+    'request',
+    'stepdown',
+    'peer-remove',
+    'stream-create',
+    'stream-edit',
+    'stream-delete',
+  ],
   // This includes the account's whole API, so it is only for someone who has all scopes.
   subjects: ['>'],
 };

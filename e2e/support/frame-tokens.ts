@@ -3,13 +3,13 @@ import { join } from 'node:path';
 import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
 import { frameProtocol } from '../../src/domain/session/access/frame-tokens';
 import type { Role } from '../../src/domain/session/access/roles';
-import type { Scope } from '../../src/domain/session/access/scopes';
+import { scopes, type Scope } from '../../src/domain/session/access/scopes';
 import { hashToken, newToken } from '../../src/service/access/credentials';
 import type { IssuedToken } from '../../src/service/frames/frame-tokens';
 import { afterServices, startService, type TestService, type TestServiceOptions } from './service';
 import { ask, openSocket } from './service-client';
 
-/** By default for alice, an operator of the whole cluster, for 10 minutes. */
+/** By default for alice, an operator of the whole cluster with all scopes, for 10 minutes. */
 export interface WantedToken {
   readonly name?: string;
   readonly role?: Role;
@@ -55,7 +55,7 @@ export async function startFrameService(
 
 /** `url` may end in a cluster's path. */
 export async function issueToken({ url }: { readonly url: string }, adminToken: string, wanted: WantedToken = {}) {
-  const body = JSON.stringify({ name: 'alice', role: 'operator', account: null, ...wanted });
+  const body = JSON.stringify({ name: 'alice', role: 'operator', account: null, scopes, ...wanted });
   const reply = await fetch(`${url}/frame-tokens`, { method: 'POST', headers: bearer(adminToken), body });
   if (reply.status !== 201) throw new Error(await reply.text());
   return (await reply.json()) as IssuedToken;

@@ -279,7 +279,7 @@ export function attempts(page: Visitor, targets: Targets): Attempts {
     disconnectAccount: request('disconnectAccount', login.account),
     recording: request('recording', null, 'n1'),
     manageWalls: route('GET', '/walls'),
-    issueFrameTokens: route('POST', '/frame-tokens', { name: 'guest', role: 'viewer', account }),
+    issueFrameTokens: route('POST', '/frame-tokens', { name: 'guest', role: 'viewer', account, scopes: ['read'] }),
     connect: request('connect', { urls: [], credentials, inboxPrefix: null, ...settings }),
     reconnectSealed: request('reconnectSealed', { keyName: 'key', iv: new Uint8Array(12), data: new Uint8Array(32) }),
     seal: request('seal'),

@@ -58,8 +58,8 @@ const publishByScope = {
  * @property {string} account its public key in operator mode, otherwise its name
  * @property {string} inboxPrefix of this user alone, so that it cannot read the replies to others
  * @property {readonly string[]} scopes unknown ones grant nothing
- * @property {readonly string[]} [subjects] to which the scope `publish` may also publish and send requests, such as `orders.>`
- * @property {readonly string[]} [watchedSubjects] which the scope `messages` may also watch. They must not cover any inbox.
+ * @property {readonly string[]} [subjects] to which the scopes `publish` and `request` may also publish, such as `orders.>`
+ * @property {readonly string[]} [watchedSubjects] which the scope `subscribe` may watch. They must not cover any inbox.
  * @property {boolean} [listsClients] Off by default: older servers show other clients' tokens and bearer JWTs in `CONNZ`.
  */
 
@@ -76,13 +76,13 @@ export function tenantPermissions(tenant) {
   const publish = [
     `$SYS.REQ.ACCOUNT.${account}.JSZ`,
     ...granted.flatMap(([, allowed]) => allowed),
-    ...(scopes.includes('publish') ? subjects : []),
+    ...(scopes.includes('publish') || scopes.includes('request') ? subjects : []),
     ...(listsClients ? ['$SYS.REQ.ACCOUNT.PING.CONNZ'] : []),
   ];
   const subscribe = [
     `${inboxPrefix}.>`,
     '$JS.EVENT.ADVISORY.>',
-    ...(scopes.includes('messages') ? watchedSubjects : []),
+    ...(scopes.includes('subscribe') ? watchedSubjects : []),
   ];
   return { pub: { allow: [...new Set(publish)] }, sub: { allow: subscribe } };
 }

@@ -3,11 +3,13 @@ import type { Rights } from '../domain/session/access/roles';
 import type { Scope } from '../domain/session/access/scopes';
 import { allows, ofAccount } from './access';
 
-export const jobAccess = ofAccount('operator', 'messages', 'publish', 'stream-create');
+/** For the jobs that are runs, and that may have a file. */
+export const transferAccess = ofAccount('operator', 'messages', 'publish', 'stream-create');
+export const jobAccess = ofAccount('operator', ...transferAccess.scopes, 'subscribe');
 
 const scopeOf: Readonly<Record<JobRequest['kind'], Scope>> = {
   keys: 'messages',
-  watch: 'messages',
+  watch: 'subscribe',
   download: 'messages',
   backup: 'messages',
   publishMany: 'publish',

@@ -19,6 +19,8 @@ export type EmbedScope =
   | 'read'
   | 'messages'
   | 'publish'
+  | 'subscribe'
+  | 'request'
   | 'stepdown'
   | 'peer-remove'
   | 'stream-create'

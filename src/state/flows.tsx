@@ -7,6 +7,7 @@ import type { TrackedMessage } from '../domain/failures/tracked-message';
 import { createContext, useContext, useMemo, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import { mayRun, runs } from '../contract/command-rights';
 import { asks } from '../contract/contract';
+import { mayStart } from '../contract/job-rights';
 
 import type { Command } from '../domain/actions/commands/command';
 import type { ExpectedAsset } from '../domain/actions/expected/rows';
@@ -161,7 +162,7 @@ const needs: Readonly<Record<keyof Flows, Need>> = {
   SaveExpected: asks('editExpected'),
   ExpectedAssetActions: asks('editExpected'),
   StreamPublish: asks('query:publish'),
-  LiveSubjects: asks('query:message', 'query:request'),
+  LiveSubjects: (rights) => mayStart(rights, 'watch') || asks('query:request')(rights),
   ConsumerFetch: asks('query:fetchNext'),
   ConsumerFetchScreen: asks('query:fetchNext'),
   FailedMessageDialog: asks('query:message'),

@@ -124,7 +124,7 @@ export const requestRows: readonly RequestRow[] = [
   api('STREAM.SNAPSHOT.S', having('messages'), { body: { deliver_subject: 'backup' } }),
   change('CONSUMER.CREATE.S', having('messages'), { stream_name: 'S', config: { inactive_threshold: 6e11 } }),
   change('CONSUMER.MSG.NEXT.S.C', having('publish'), { batch: 1 }),
-  { subject: 'orders.new', body: {}, served: having('publish'), changes: true },
+  { subject: 'orders.new', body: {}, served: having('publish', 'request'), changes: true },
   { subject: '$KV.K.key', body: {}, served: having('publish'), changes: true },
 
   // Actions in the tenant's account.
@@ -164,7 +164,7 @@ export const requestRows: readonly RequestRow[] = [
 export const subscriptionRows: readonly (readonly [subject: string, allowed: readonly User[]])[] = [
   ['>', []],
   ['orders.>', []],
-  ['stock.>', ['messages', 'all']],
+  ['stock.>', ['subscribe', 'all']],
   ['$KV.>', []],
   ['_INBOX.>', []],
   ['*.someone', []],

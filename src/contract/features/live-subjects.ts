@@ -12,7 +12,7 @@ import { failed, unconfirmed } from '../audit-rule';
 import { operation, typed } from '../declare';
 import { publishedHeaders } from './publishing';
 
-const sending = ofAccount('operator', 'publish');
+const sending = ofAccount('operator', 'request');
 
 /** Watching a subject is a job. */
 export const liveSubjectsContract = {

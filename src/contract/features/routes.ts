@@ -3,7 +3,7 @@ import type { DownloadSource } from '../../domain/account/querying-page';
 import type { OperationKind } from '../../domain/actions/audit/operation';
 import { ofAccount, ofCluster, type AccessRule } from '../access';
 import type { AuditRule } from '../audit-rule';
-import { jobAccess } from '../job-rights';
+import { transferAccess } from '../job-rights';
 
 export interface AuditedWallChange {
   readonly kind: Extract<OperationKind, `wall${string}`>;
@@ -19,7 +19,7 @@ export const routesContract = {
   metrics: route(ofCluster('viewer', 'read'), 'readsOnly'),
   testWebhook: route(ofCluster('operator'), { entry: () => ({ kind: 'webhookTest' }) }),
   /** The entry is for a browser that fetches the file that a job has made. */
-  transferFiles: route<DownloadSource>(jobAccess, {
+  transferFiles: route<DownloadSource>(transferAccess, {
     entry: ({ stream, entry }) =>
       entry === null
         ? { kind: 'backupDownload', stream }

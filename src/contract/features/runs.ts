@@ -15,7 +15,7 @@ import { limited } from '../arguments/reading';
 import { failed } from '../audit-rule';
 import { actionAccess, mayRun, runs } from '../command-rights';
 import { operation, topic, typed } from '../declare';
-import { jobAccess, mayStart } from '../job-rights';
+import { mayStart, transferAccess } from '../job-rights';
 import { maxConfigLength } from '../limits';
 import { maySendAgain } from './failures';
 import { handingOver } from './handovers';
@@ -123,7 +123,7 @@ export const runsContract = {
   }),
   /** `false`: there is no such run, or it does not allow this now. */
   controlRun: operation({
-    access: ofAccount('operator', ...actionAccess.scopes, ...jobAccess.scopes),
+    access: ofAccount('operator', ...actionAccess.scopes, ...transferAccess.scopes),
     args: v.object({
       id: runId,
       kind: limited(anyKind, (rights, kind) => controlNeeds[kind](rights)),

@@ -17,7 +17,7 @@ const ruleText = v.pipe(v.string(), v.maxLength(maxRuleLength));
 export const schemasContract = {
   /** `null`: the store cannot be read now. */
   readSchemas: operation({
-    access: ofAccount('operator', 'messages', 'publish'),
+    access: ofAccount('operator', 'messages', 'publish', 'subscribe', 'request'),
     args: account,
     value: typed<ProtobufSchemas | null>(),
     audit: 'readsOnly',

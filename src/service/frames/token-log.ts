@@ -16,7 +16,7 @@ export function logToken(
     for: jsonInOneLine(person.name),
     account: person.account === undefined ? '*' : jsonInOneLine(person.account),
     role: person.role,
-    scopes: person.scopes?.join() ?? '*',
+    scopes: person.scopes?.join(),
     life: `${String(lifetime / 1000)}s`,
   };
   const pairs = Object.entries(fields).map((pair) => pair.join('='));

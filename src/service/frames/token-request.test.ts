@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { ok } from '../../lib/result';
 import { readTokenRequest } from './token-request';
 
-const valid = { name: 'alice', role: 'viewer', account: 'ORDERS' };
+const valid = { name: 'alice', role: 'viewer', account: 'ORDERS', scopes: ['read'] };
 const read = (change: object) => readTokenRequest(JSON.stringify({ ...valid, ...change }));
 
-it('is for 10 minutes and all that the role allows, unless it says otherwise', () => {
+it('is for 10 minutes, unless it says otherwise', () => {
   expect(read({})).toStrictEqual(ok({ person: valid, lifetime: 600_000 }));
   expect(read({ account: null, scopes: ['publish', 'read', 'read'], expiresIn: 3600 })).toStrictEqual(
     ok({ person: { name: 'alice', role: 'viewer', scopes: ['read', 'publish'] }, lifetime: 3_600_000 }),
@@ -24,6 +24,7 @@ it.each([
   [{ name: undefined }, '"name" is missing.'],
   [{ name: 'wall:s3cret' }, '"name" is invalid.'],
   [{ role: 'wall' }, '"role" is invalid. It is one of viewer, operator, administrator.'],
+  [{ scopes: undefined }, '"scopes" is missing. It is a list of any of read, messages,'],
   [{ scopes: null }, '"scopes" is invalid.'],
   [{ scopes: 'read' }, '"scopes" is invalid.'],
   [{ scopes: ['read', 's3cret'] }, '"scopes" is invalid. It is a list of any of read, messages,'],

@@ -17,7 +17,8 @@ const schema = v.object({
   role: v.picklist(roles),
   // Required, because a value that is undefined in the back end would otherwise open the whole cluster.
   account: v.nullable(v.pipe(v.string(), v.check(isAccountName))),
-  scopes: v.optional(v.array(v.picklist(scopes))),
+  // Required, because the scopes that a host gives its frame only hide controls.
+  scopes: v.array(v.picklist(scopes)),
   expiresIn: v.optional(v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(lifetime.longest)), lifetime.usual),
 });
 
@@ -51,7 +52,7 @@ export function readTokenRequest(body: string): Result<AskedToken, string> {
     name,
     role,
     ...(account === null ? {} : { account: accountId(account) }),
-    ...(asked === undefined ? {} : { scopes: scopes.filter((scope) => asked.includes(scope)) }),
+    scopes: scopes.filter((scope) => asked.includes(scope)),
   };
   return ok({ person, lifetime: expiresIn * 1000 });
 }

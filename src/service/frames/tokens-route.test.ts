@@ -63,12 +63,12 @@ it('refuses to issue for an administrator whom a proxy admitted, who may still r
 it('logs one line for each token that is issued or revoked, and none for a request that changes nothing', async () => {
   const { lines, ask, issue } = setUp('eu');
   const first = await issue(dana);
-  const second = await issue({ name: 'dana', role: 'viewer', account: null, expiresIn: 60 });
+  const second = await issue({ name: 'dana', role: 'viewer', account: null, scopes: ['read'], expiresIn: 60 });
   await ask('POST', '', { ...dana, role: 'king' });
   await ask('DELETE', '?name=dana', {}, { ...backEnd, person: { name: 'eve', role: 'administrator' } });
   await ask('DELETE', `/${first.id}`);
   const ofFirst = 'for="dana" account="ORDERS" role=operator scopes=read,publish life=600s';
-  const ofSecond = 'for="dana" account=* role=viewer scopes=* life=60s';
+  const ofSecond = 'for="dana" account=* role=viewer scopes=read life=60s';
   expect(lines).toEqual([
     `[eu] Frame token issued: id=${first.id} by="backend" ${ofFirst}`,
     `[eu] Frame token issued: id=${second.id} by="backend" ${ofSecond}`,

@@ -1,8 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { may } from '../../contract/contract';
+import { mayStart } from '../../contract/job-rights';
 import { limitsOf } from '../../contract/limits';
 import type { StreamKey } from '../../domain/base/ids';
 import { allOpenConnections } from '../../domain/cluster/model/client-list';
 import type { Person } from '../../domain/session/access/roles';
+import type { Scope } from '../../domain/session/access/scopes';
 import { fakeClock } from '../../testing/fakes/fake-clock';
 import { PageGuard } from './page-guard';
 import { TenantGuard } from './tenant-guard';
@@ -127,4 +130,14 @@ describe('a watch', () => {
     const check = (role: Person['role']) => page(role).guard.check({ type: 'watch', id: 1, topic, filter }).kind;
     expect([check('wall'), check('viewer')]).toEqual([kind, 'pass']);
   });
+});
+
+it('the scopes for stored messages reach no other subject of the account', () => {
+  const toolsOf = (...scopes: Scope[]) => {
+    const rights = { role: 'operator', scopes } as const;
+    return [mayStart(rights, 'watch'), may(rights, 'query:request'), may(rights, 'query:trace')];
+  };
+  expect(toolsOf('read', 'messages', 'publish')).toEqual([false, false, false]);
+  expect(toolsOf('subscribe')).toEqual([true, false, false]);
+  expect(toolsOf('request')).toEqual([false, true, true]);
 });

@@ -3,6 +3,8 @@ export const scopes = [
   'read',
   'messages',
   'publish',
+  'subscribe',
+  'request',
   'stepdown',
   'peer-remove',
   'stream-create',
