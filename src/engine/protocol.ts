@@ -123,4 +123,6 @@ export interface EngineStatus {
     /** Earlier actions have not been loaded yet. */
     readonly isUnread: boolean;
   } | null;
+  /** The audit log's entries from before this time are left out. */
+  readonly auditCutAt?: LocalMs;
 }

@@ -90,7 +90,7 @@ function stubBrowser(): void {
  * and hand in the code that writes, which only a test may import.
  */
 export async function openConsole(
-  writing: Pick<EngineDeps, 'commands'> & { readonly flows: Flows },
+  writing: Pick<EngineDeps, 'commands'> & Partial<Pick<EngineDeps, 'audit'>> & { readonly flows: Flows },
   cluster: ScriptedCluster,
   path: string,
   filter?: ReplyFilter,
@@ -124,7 +124,8 @@ export async function openConsole(
   const clock = { ...systemClock(), random: () => 1 };
   const transport = fakeTransport(cluster, clock, filter);
   const connectTransport = () => Promise.resolve(ok(transport));
-  const deps = { ...memoryEngineDeps(), clock, connectTransport, commands: writing.commands };
+  const { flows: _flows, ...own } = writing;
+  const deps = { ...memoryEngineDeps(), clock, connectTransport, ...own };
   const link = { delay: 0 };
   const client = new EngineClient(inProcess(deps, link), deps.build);
   const login = { urls: [], credentials: { kind: 'anonymous' }, inboxPrefix: null } as const;

@@ -103,8 +103,10 @@ export class SessionHolder {
     const { identity, ...rest } = session?.status ?? { ...idleStatus, problem: this.#problem };
     const unwritten = this.#audit.size + (session?.storage?.unwritten ?? 0);
     const isUnread = this.#audit.isUnread || session?.storage?.isUnread === true;
+    const auditCutAt = session?.storage?.cutAt ?? null;
     return {
       ...rest,
+      ...(auditCutAt !== null && { auditCutAt }),
       identity: identity && { ...identity, readOnly: this.#settings.readOnly === true },
       auditLog: unwritten > 0 || isUnread ? { unwritten, isUnread } : null,
     };

@@ -33,6 +33,8 @@ export interface StorageUser {
   setCluster?(cluster: string | null, isInDoubt?: boolean): void;
   /** The number of entries that it holds back until the cluster is identified. */
   readonly waiting?: number;
+  /** Its entries from before this time are left out. */
+  readonly cutAt?: LocalMs | null;
   /** Called once, when the cluster is identified. */
   keepHistory?(cluster: string): HistoryKeeper;
   /** The address now leads to a cluster that was never seen before, so it may be this one without its data. */
@@ -87,6 +89,10 @@ export class ClusterStorage {
 
   get unwritten(): number {
     return this.users.reduce((sum, { waiting = 0 }) => sum + waiting, 0);
+  }
+
+  get cutAt(): LocalMs | null {
+    return this.users.flatMap(({ cutAt }) => cutAt ?? [])[0] ?? null;
   }
 
   get stranger(): Stranger | null {

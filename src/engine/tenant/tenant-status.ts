@@ -4,7 +4,7 @@ import type { EngineStatus } from '../protocol';
 
 /** Whether the service reaches the cluster and can change it, without how, and without its traffic for others. */
 export function tenantStatus(status: EngineStatus, account: AccountId): EngineStatus {
-  const { link, identity, problem, nextAttemptIn, auditLog } = status;
+  const { link, identity, problem, nextAttemptIn, auditLog, auditCutAt } = status;
   return {
     link,
     connectedTo: null,
@@ -21,5 +21,6 @@ export function tenantStatus(status: EngineStatus, account: AccountId): EngineSt
     nextAttemptIn,
     traffic: { requests: 0, bytesIn: 0, undecodable: 0 },
     auditLog: auditLog?.isUnread === true ? { unwritten: 0, isUnread: true } : null,
+    ...(auditCutAt !== undefined && { auditCutAt }),
   };
 }

@@ -8,6 +8,7 @@ import { useStatus } from '../../state/engine/use-engine-state';
 import { useRows } from '../../state/engine/use-topic';
 import { useMay } from '../../state/sign-in/use-person';
 import { useClusterKey, usePageSearch } from '../../state/use-page-search';
+import { formatMoment } from '../../text/locale';
 import { Button } from '../../ui/button';
 import { filterRows } from '../../ui/data-table/column';
 import { Page } from '../../ui/page';
@@ -45,10 +46,13 @@ export function ActivityPage() {
 function useEntriesInRange() {
   const { rows, loaded } = useRows('audit');
   const { range, period } = useShownPeriod();
+  const cutAt = useStatus()?.auditCutAt;
+  const isCut = cutAt !== undefined && (period === undefined || period.from <= cutAt);
   return {
     rows: useMemo(() => rows.filter(({ at }) => overlaps({ from: at, to: at }, period)), [rows, period]),
     loaded,
     range,
+    cutAt: isCut ? cutAt : null,
   };
 }
 
@@ -57,45 +61,47 @@ function MatchingOperations() {
   const { t } = useTranslation();
   const [search] = usePageSearch(eventSearch);
   const nameOf = useAccountNames();
-  const { rows } = useEntriesInRange();
+  const { rows, cutAt } = useEntriesInRange();
   const entries = useMemo(() => {
     const textOf = (entry: AuditEntry) =>
       [entryName(t, entry), entryPath(entry, nameOf), entry.actor.person, entry.actor.user].join('\n');
     return filterRows(selectOperations(rows, search), textOf, search.filter);
   }, [rows, search, t, nameOf]);
-  return entries.length > 0 && <ChangesPanel title={t('audit:changes')} entries={entries} isRead />;
+  if (entries.length === 0 && cutAt === null) return null;
+  return <ChangesPanel title={t('audit:changes')} entries={entries} isRead cutAt={cutAt} />;
 }
 
 function AuditLog() {
   const { t } = useTranslation();
   const cluster = useClusterKey();
-  const { rows, loaded, range } = useEntriesInRange();
+  const { rows, loaded, range, cutAt } = useEntriesInRange();
   const certain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain !== true), [rows]);
   const uncertain = useMemo(() => rows.filter(({ clusterUncertain }) => clusterUncertain === true), [rows]);
   // The audit log is read once the cluster is recognised, or later if the browser's database does not respond.
   const isUnread = useStatus()?.auditLog?.isUnread === true;
   const isRead = useIsRecognised() && !isUnread;
-  const save = () =>
-    saveFile(new Blob([auditLines(rows, cluster)], { type: 'application/jsonl' }), `changes-${cluster}.jsonl`);
+  const name = cutAt === null && isRead ? `changes-${cluster}.jsonl` : `changes-${cluster}-partial.jsonl`;
+  const save = () => saveFile(new Blob([auditLines(rows, cluster)], { type: 'application/jsonl' }), name);
   if (!loaded) return <Skeleton label={t('model:loading')} />;
-  if (range !== null && rows.length === 0) return null;
+  if (range !== null && rows.length === 0 && cutAt === null) return null;
   return (
     <>
       {(certain.length > 0 || uncertain.length === 0) && (
-        <ChangesPanel title={t('audit:changes')} entries={certain} isRead={isRead} />
+        <ChangesPanel title={t('audit:changes')} entries={certain} isRead={isRead} cutAt={cutAt} />
       )}
       {uncertain.length > 0 && (
         <ChangesPanel
           title={t('audit:uncertain')}
           note={t('audit:uncertainWhy', { cluster })}
           entries={uncertain}
+          cutAt={cutAt}
           isRead={isRead}
         />
       )}
       {rows.length > 0 && (
         <Button className="self-start" onClick={save}>
           <Download size={14} aria-hidden />
-          {t('audit:export')}
+          {cutAt === null ? t('audit:export') : t('audit:exportSince', { time: formatMoment(cutAt) })}
         </Button>
       )}
     </>

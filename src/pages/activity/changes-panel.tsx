@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
 import type { AuditEntry } from '../../domain/actions/audit/entry';
 import { isOperation } from '../../domain/actions/audit/operation';
+import type { LocalMs } from '../../domain/base/time';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { useShortPath } from '../../state/account/use-only-account';
 import { useFrame } from '../../state/frame';
@@ -26,10 +27,12 @@ interface ChangesPanelProps {
   readonly entries: readonly AuditEntry[];
   /** Whether entries from earlier visits are loaded. If not, an empty list does not mean that nothing was changed. */
   readonly isRead: boolean;
+  /** Entries from before this time belong to the list, but are not loaded. */
+  readonly cutAt: LocalMs | null;
 }
 
 /** Lists the changes requested from this browser with their outcomes, newest first. */
-export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps) {
+export function ChangesPanel({ title, note, entries, isRead, cutAt }: ChangesPanelProps) {
   const { t } = useTranslation();
   const nameOf = useAccountNames();
   const isPublished = entries.some(({ published }) => published !== undefined);
@@ -45,12 +48,20 @@ export function ChangesPanel({ title, note, entries, isRead }: ChangesPanelProps
   );
   const keeper = useFrame() === null ? 'page' : 'frame';
   const newest = useMemo(() => entries.toSorted((a, b) => (a.id < b.id ? 1 : -1)), [entries]);
+  const cut = cutAt === null ? null : t('audit:cut', { time: formatMoment(cutAt) });
+  if (cut !== null && entries.length === 0)
+    return (
+      <Panel title={title}>
+        <p className="text-text-2">{cut}</p>
+      </Panel>
+    );
   return (
     <Panel title={title} meta={formatNumber(entries.length)} padding="none">
+      {cut !== null && <p className="border-b border-line px-3 py-2 text-text-2">{cut}</p>}
       {note !== undefined && <p className="border-b border-line px-3 py-2 text-text-2">{note}</p>}
       <DataTable
         name="audit-log"
-        isPartial={!isRead}
+        isPartial={!isRead || cut !== null}
         label={title}
         rows={newest}
         columns={columns}

@@ -122,8 +122,10 @@ export function EventsPanel() {
 function NoneInRange() {
   const { t } = useTranslation();
   const since = useTrend('cluster', '', 'minutes')?.since;
+  const { period } = useShownPeriod();
+  const isRecorded = since !== undefined && period !== undefined && period.from >= since;
   return (
-    <EmptyState title={t('activity:noneInRange')}>
+    <EmptyState title={t(isRecorded ? 'activity:noneInRange' : 'activity:beforeRecording')}>
       {since !== undefined && t('trends:since', { time: formatMoment(since) })}
     </EmptyState>
   );

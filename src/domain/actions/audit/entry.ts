@@ -63,6 +63,12 @@ export function auditIdsToEvict(ids: readonly string[]): readonly string[] {
   return [...ids].sort().slice(0, Math.max(0, ids.length - maxAuditEntries));
 }
 
+/** The time from which these entries are all that there were. `null`: there are too few for any to have been left out. */
+export function auditCutAt(entries: Iterable<AuditEntry>): LocalMs | null {
+  const newestFirst = [...entries].sort((a, b) => (a.id < b.id ? 1 : -1));
+  return newestFirst[maxAuditEntries - 1]?.at ?? null;
+}
+
 /** One JSON line per entry, oldest first. Times are RFC 3339 in UTC. */
 export function auditLines(entries: readonly AuditEntry[], cluster: string): string {
   return [...entries]

@@ -1,4 +1,5 @@
-import { auditIdsToEvict, type AuditEntry } from '../../../domain/actions/audit/entry';
+import { auditCutAt, auditIdsToEvict, type AuditEntry } from '../../../domain/actions/audit/entry';
+import type { LocalMs } from '../../../domain/base/time';
 import type { Identity } from '../../../domain/session/access/identity';
 import type { AuditStore } from '../../storage/audit-store';
 
@@ -38,6 +39,10 @@ export class Audit {
 
   get entries(): ReadonlyMap<string, AuditEntry> {
     return this.#entries;
+  }
+
+  get cutAt(): LocalMs | null {
+    return auditCutAt(this.#entries.values());
   }
 
   /** The entries that are known to be of the connected cluster. */

@@ -157,5 +157,6 @@ export default {
   bound_service: 'The service keeps events for 14 days.',
   cut: 'Only the latest {{max}} events of each kind are listed. For earlier ones, choose a time range, or open the activity of one stream or server.',
   gone: 'The event that this link points to is no longer kept',
+  beforeRecording: 'The events of this time range are not all known',
   noneInRange: 'No events match in this time range',
 } as const;

@@ -38,6 +38,9 @@ export default {
     'This browser used to keep one log for all clusters named {{cluster}}. Some of these changes may have been made in a different cluster.',
   open: 'Outcome unknown: still running, or Conclave stopped first.',
   export: 'Save audit log',
+  exportSince: 'Save audit log since {{time}}',
+  cut: 'This browser no longer has the entries from before {{time}}.',
+  cut_service: 'The entries from before {{time}} are not loaded. The service keeps them in its state folder.',
   operation: {
     publish: 'Publish message',
     request: 'Send request',

@@ -148,5 +148,6 @@ export default {
   bound_service: '服务将事件保留 14 天。',
   cut: '每类事件仅列出最近 {{max}} 条。如需查看更早的事件，请选择时间范围，或打开单个流或服务器的活动。',
   gone: '此链接指向的事件已不再保留',
+  beforeRecording: '此时间范围内的事件并非全部已知',
   noneInRange: '此时间范围内没有匹配的事件',
 } as const;

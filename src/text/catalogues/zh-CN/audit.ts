@@ -36,6 +36,9 @@ export default {
   uncertainWhy: '此浏览器曾将所有名为 {{cluster}} 的集群记入同一份日志。其中部分变更可能发生在其他集群。',
   open: '结果未知：仍在执行，或 Conclave 已提前停止。',
   export: '保存审计日志',
+  exportSince: '保存 {{time}} 以来的审计日志',
+  cut: '此浏览器已不再保留 {{time}} 之前的条目。',
+  cut_service: '{{time}} 之前的条目未加载。服务将其保存在状态目录中。',
   operation: {
     publish: '发布消息',
     request: '发送请求',
