@@ -1,6 +1,7 @@
 import { backupCommands } from '../domain/backups/commands';
 import type { CrashRisk } from '../domain/actions/commands/refusal';
 import { streamPlace, type StreamKey } from '../domain/base/ids';
+import { useInContext } from '../state/cluster/use-in-context';
 import { Notice } from '../ui/notice';
 import { useTranslation } from '../ui/translate';
 
@@ -14,12 +15,11 @@ interface BackupFirstProps {
 export function BackupFirst({ stream, risk }: BackupFirstProps) {
   const { t } = useTranslation();
   const label = t('moves:backup.title');
+  const inContext = useInContext();
+  const place = streamPlace(stream);
+  const text = inContext(backupCommands(place).backup, place.account);
   return (
-    <Notice
-      tone="warn"
-      title={label}
-      code={{ text: backupCommands(streamPlace(stream)).backup, label, copy: t('ui:copy'), copied: t('ui:copied') }}
-    >
+    <Notice tone="warn" title={label} code={{ text, label, copy: t('ui:copy'), copied: t('ui:copied') }}>
       {risk !== undefined && <p>{t(`moves:risk.${risk}`)}</p>}
       <p>{t('moves:backup.how')}</p>
     </Notice>

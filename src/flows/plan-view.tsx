@@ -5,6 +5,7 @@ import { isCopyRisk } from '../domain/actions/preconditions/copy-risk';
 import type { StreamKey } from '../domain/base/ids';
 import { isNotResponding } from '../domain/cluster/model/presence';
 import { useAccountNames } from '../state/account/use-account-names';
+import { useInContext } from '../state/cluster/use-in-context';
 import { useCluster } from '../state/cluster/use-rows';
 import { useStream } from '../state/cluster/use-streams';
 import { useMoreAccessHref } from '../state/sign-in/use-more-access';
@@ -30,6 +31,8 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
   const { t } = useTranslation();
   const { permit, effect, request, olderCli = '' } = plan;
   const nameOf = useAccountNames();
+  const inContext = useInContext();
+  const account = accountOf(plan.command);
   const over = literal(nameOf(request?.over ?? ''));
   const sent =
     request === null || plan.detour !== undefined
@@ -67,8 +70,8 @@ export function PlanView({ plan }: { readonly plan: Plan }) {
                 text={sent}
               />
             )}
-            {plan.cli !== '' && <Request label={cliLabel(t, effect)} text={plan.cli} />}
-            {olderCli !== '' && <Request label={t('actions:cliOlder')} text={olderCli} />}
+            {plan.cli !== '' && <Request label={cliLabel(t, effect)} text={inContext(plan.cli, account)} />}
+            {olderCli !== '' && <Request label={t('actions:cliOlder')} text={inContext(olderCli, account)} />}
           </div>
         </details>
       )}

@@ -53,7 +53,7 @@ describeLines('2.10')('backups on %s', (line) => {
     if (report.kind !== 'backup' || !(report.content instanceof Blob)) throw new Error('no backup');
     writeFileSync(`${folder}/${report.name}`, new Uint8Array(await report.content.arrayBuffer()));
     await api('STREAM.DELETE.SHELF');
-    await cli.run(`cd ${folder}\n${unpackCommand(report.name, domainName(''))}`);
+    await cli.run(`cd ${folder}\n${unpackCommand(report.name, domainName(''), String)}`);
     await cli.run(`nats stream info SHELF --json | grep '"messages": 20'`);
     const unpacked = `${folder}/${report.name.replace('.tar', '')}`;
     if (isAtLeast(line, 2, 15)) await cli.run(`nats backup validate ${unpacked}\nnats backup info ${unpacked}`);

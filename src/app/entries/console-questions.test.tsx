@@ -1,7 +1,9 @@
 // @vitest-environment jsdom
 import { fireEvent, screen } from '@testing-library/react';
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished, vi } from 'vitest';
 import { createCommands } from '../../commands/create-commands';
+import { maxAuditEntries } from '../../domain/actions/audit/entry';
+import { localMs } from '../../domain/base/time';
 import { addStream, generateCluster, nodeOf } from '../../testing/scripted-server/cluster';
 import { openConsole, pass, until } from '../../testing/console';
 import { writing } from './flows';
@@ -35,11 +37,56 @@ it('the activity of a stream has its outage, within the time range and only ther
   fireEvent.click(screen.getByText('10 min'));
   await until(() => expect(address()).toContain('range=minutes'));
   await until(() => expect(document.querySelector('a[href$="/n3?range=minutes"]')).not.toBeNull());
-  for (const search of ['stream=OTHER', 'stream=ORDERS&from=2020-01-01T03:10:00Z']) {
+  for (const [search, title] of [
+    ['stream=OTHER', 'No events match'],
+    ['stream=ORDERS&from=2020-01-01T03:10:00Z', 'The events of this time range are not all known'],
+  ] as const) {
     await goTo(`activity?account=APP&${search}`);
-    await until(() => screen.getByText(/^No events match/));
+    await until(() => screen.getByText(title));
     expect(screen.queryByTestId('incident')).toBeNull();
   }
+});
+
+it('an audit log that is cut says so, on the page and in the name of its file', async () => {
+  const first = Date.parse('2020-06-01T12:00:00Z');
+  const entries = Array.from({ length: maxAuditEntries }, (_, n) => ({
+    id: String(first + n),
+    at: localMs(first + n * 60_000),
+    actor: { user: 'admin', account: null },
+    command: { kind: 'webhookTest' } as const,
+    request: null,
+    before: { leader: null, members: [] },
+    end: null,
+  }));
+  const audit = { load: (key: string) => Promise.resolve(key.startsWith('~') ? entries : []), put: vi.fn() };
+  const { goTo } = await openConsole({ ...code, audit }, withOrders(), 'activity');
+  const saved: string[] = [];
+  vi.stubGlobal('URL', Object.assign(class extends URL {}, { createObjectURL: () => '', revokeObjectURL: vi.fn() }));
+  const click = vi.spyOn(HTMLAnchorElement.prototype, 'click').mockImplementation(function (this: HTMLAnchorElement) {
+    saved.push(this.download);
+  });
+  onTestFinished(() => {
+    click.mockRestore();
+    vi.unstubAllGlobals();
+  });
+  const cut = /no longer has the entries from before/;
+  await until(() => screen.getByText(cut));
+  fireEvent.click(screen.getByText(/^Save audit log since /));
+  await goTo('activity?from=2020-06-01T13:00:00Z&to=2020-06-01T13:05:00Z');
+  fireEvent.click(await until(() => screen.getByText('Save audit log')));
+  expect(saved).toEqual([expect.stringMatching(/-partial\.jsonl$/), expect.not.stringContaining('partial')]);
+
+  for (const filter of ['', '&filter=purge']) {
+    await goTo(`activity?from=2020-05-01T00:00:00Z&to=2020-05-31T00:00:00Z${filter}`);
+    await until(() => screen.getByText(cut));
+    expect(screen.queryByText(/^No (events match|changes)/)).toBeNull();
+  }
+});
+
+it('a copied command runs only in the context of its cluster and account', async () => {
+  await openConsole(code, withOrders(), 'streams/APP/ORDERS?action=delete');
+  const { textContent } = await until(() => screen.getByText(/nats stream rm /));
+  expect(textContent).toMatch(/^NATS_URL= NATS_CONTEXT="\$\{CTX_\w+_APP_\w+:\?[^}]+\}" nats stream rm ORDERS --force$/);
 });
 
 it('the report passes nothing until the rules have run', async () => {

@@ -11,7 +11,7 @@ describe('backup commands', () => {
   });
 
   it("first unpack the console's single-file backup", () => {
-    expect(unpackCommand('ORDERS-1.tar', domainName('hub')).split('\n')).toEqual([
+    expect(unpackCommand('ORDERS-1.tar', domainName('hub'), String).split('\n')).toEqual([
       'mkdir ./ORDERS-1 &&',
       'tar xf ORDERS-1.tar -C ./ORDERS-1 &&',
       'nats backup restore stream ./ORDERS-1 --js-domain=hub',

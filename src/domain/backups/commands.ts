@@ -2,11 +2,11 @@ import type { DomainName, StreamAddress } from '../base/ids';
 import { domainOptions, natsCommand, shellArgument } from '../base/shell';
 
 /** A command that extracts Conclave's backup archive into a folder and restores from it. */
-export function unpackCommand(file: string, domain: DomainName): string {
+export function unpackCommand(file: string, domain: DomainName, inContext: (command: string) => string): string {
   const folder = `./${file.replace(/\.tar$/, '')}`;
   const line = (...words: readonly string[]) => words.map(shellArgument).join(' ');
   const restore = natsCommand('backup restore stream', [folder], domainOptions(domain));
-  return [line('mkdir', folder), line('tar', 'xf', file, '-C', folder), restore].join(' &&\n');
+  return [line('mkdir', folder), line('tar', 'xf', file, '-C', folder), inContext(restore)].join(' &&\n');
 }
 
 /**

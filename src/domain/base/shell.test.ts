@@ -1,7 +1,8 @@
 import { execFileSync } from 'node:child_process';
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { fc } from '../../testing/property';
-import { natsRequest, shellArgument, shellCommand, withHereDocument } from './shell';
+import { accountId } from './ids';
+import { inContext, natsRequest, shellArgument, shellCommand, withHereDocument, type CommandTarget } from './shell';
 
 const sh = (script: string, shell = 'sh') => execFileSync(`/bin/${shell}`, ['-c', script], { encoding: 'utf8' });
 
@@ -52,4 +53,39 @@ it('disables templates for a request that the nats CLI would treat as one', () =
 it('passes a here-document to the command intact, whatever it contains', () => {
   const document = 'a $HOME `id`\nEND\nlast';
   expect(sh(withHereDocument(['cat'], document))).toBe(`${document}\n`);
+});
+
+describe('a command in its context', () => {
+  const app = { id: accountId('APP'), name: 'APP' };
+  const target = { cluster: 'prod (C1)', identity: 'one', account: app };
+  const variableOf = (command: string, change: Partial<CommandTarget> = {}) =>
+    /CTX_\w+/.exec(inContext(command, { ...target, ...change }))?.[0];
+
+  it.each(['sh', 'bash'])('is run by %s only once its variable is set, whatever is selected', (shell) => {
+    const command = withHereDocument(['nats', 'stream', 'add'], '{}');
+    const selected = 'export NATS_CONTEXT=other NATS_URL=other; nats() { echo "[$NATS_URL] [$NATS_CONTEXT] $*"; }';
+    const run = (setting: string) => sh(`${selected}\n${setting}\n(${inContext(command, target)}\n) 2>&1 || :`, shell);
+    expect(run('')).toMatch(/^.*CTX_prodC1_APP_\w+: set to your context\n$/);
+    expect(run(`${String(variableOf(command))}='my prod'`)).toBe('[] [my prod] stream add\n');
+  });
+
+  it('has a variable for each cluster and account, also if their names look alike', () => {
+    const variables = [
+      {},
+      { identity: 'two' },
+      { cluster: 'prod (C-1)' },
+      { account: { ...app, id: accountId('OTHER') } },
+      { account: null },
+    ].map((change) => variableOf('nats stream rm S', change));
+    expect(new Set(variables).size).toBe(variables.length);
+  });
+
+  it('takes the system account’s where only that may send it', () => {
+    const move = natsRequest(['$JS', 'API', 'ACCOUNT', 'STREAM', 'MOVE', 'APP', 'S'], '{}');
+    expect(variableOf(move)).toBe(variableOf('nats server cluster step-down', { account: null }));
+  });
+
+  it('leaves the commands of other programs alone', () => {
+    expect(inContext('timedatectl status', target)).toBe('timedatectl status');
+  });
 });

@@ -1,5 +1,6 @@
+import { fingerprint } from '../../lib/fingerprint';
 import { printable } from '../../lib/plain-json';
-import type { DomainName } from './ids';
+import type { AccountId, DomainName } from './ids';
 
 /** Control characters, which terminals interpret during a paste and so must be escaped. */
 const control = /(?!\n)\p{Cc}/gu;
@@ -78,4 +79,30 @@ export function withNames(names: readonly string[], options: readonly string[]):
 /** Returns `null` if an option contains a NUL byte, which a program argument cannot hold. */
 export function argumentsOnly(options: readonly string[] | null): readonly string[] | null {
   return options?.some((one) => one.includes('\0')) ? null : options;
+}
+
+/** Whose `nats` context a command needs. */
+export interface CommandTarget {
+  readonly cluster: string;
+  /** Tells it from other clusters of that name. */
+  readonly identity: string;
+  /** `null`: the system account. */
+  readonly account: { readonly id: AccountId; readonly name: string } | null;
+}
+
+/** Such a request is about an account's stream, but only a system user may send it. */
+const ofSystemUser = /^nats request \S*API\.ACCOUNT\./;
+
+/**
+ * Has a `nats` command take its context from a variable that is named after its target, so that the shell refuses to
+ * run it until that is set. A placeholder would not do: given an unknown context, the CLI unselects the selected one,
+ * and older versions connect to localhost. `NATS_URL` would override the context's servers.
+ */
+export function inContext(command: string, { cluster, identity, account }: CommandTarget): string {
+  if (!command.startsWith('nats ')) return command;
+  const user = ofSystemUser.test(command) ? null : account;
+  const names = [cluster, user?.name ?? 'SYS'].map((name) => name.replace(/\W/g, '').slice(0, 16));
+  const unique = fingerprint(JSON.stringify([cluster, identity, user?.id])).slice(0, 6);
+  const variable = ['CTX', ...names, unique].join('_');
+  return `NATS_URL= NATS_CONTEXT="\${${variable}:?set to your context}" ${command}`;
 }

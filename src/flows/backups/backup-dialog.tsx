@@ -6,6 +6,7 @@ import { approximate } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
 import type { StreamModel } from '../../domain/cluster/model/cluster-model';
 import { useOwnConnection } from '../../state/account/use-access';
+import { useInContext } from '../../state/cluster/use-in-context';
 import { useJob } from '../../state/actions/use-job';
 import { useLowestVersion } from '../../state/cluster/use-lowest-version';
 import { useStream } from '../../state/cluster/use-streams';
@@ -135,7 +136,9 @@ interface CliCommandsProps {
 /** The equivalent `nats` CLI commands. */
 function CliCommands({ stream, account, isFirst }: CliCommandsProps) {
   const { t } = useTranslation();
-  const commands = backupCommands(streamPlace(stream));
+  const inContext = useInContext();
+  const place = streamPlace(stream);
+  const commands = backupCommands(place);
   const copy = { copy: t('ui:copy'), copied: t('ui:copied') };
   return (
     <details open={isFirst} className="border-t border-line pt-3">
@@ -144,11 +147,11 @@ function CliCommands({ stream, account, isFirst }: CliCommandsProps) {
         <p className="text-text-2">{t('backup:tool', { account: literal(account) })}</p>
         <div className="flex flex-col gap-1.5">
           <h3 className="type-label text-text-3">{t('backup:toolBackup')}</h3>
-          <CodeBlock text={commands.backup} label={t('backup:toolBackup')} {...copy} />
+          <CodeBlock text={inContext(commands.backup, place.account)} label={t('backup:toolBackup')} {...copy} />
         </div>
         <div className="flex flex-col gap-1.5">
           <h3 className="type-label text-text-3">{t('backup:toolRestore')}</h3>
-          <CodeBlock text={commands.restore} label={t('backup:toolRestore')} {...copy} />
+          <CodeBlock text={inContext(commands.restore, place.account)} label={t('backup:toolRestore')} {...copy} />
           <p className="type-small text-text-3">{t('backup:toolHint')}</p>
           <p className="type-small text-text-3">{t('backup:toolOlder')}</p>
         </div>

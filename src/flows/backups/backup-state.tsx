@@ -2,6 +2,7 @@ import type { BackupReport } from '../../domain/backups/backup';
 import { unpackCommand } from '../../domain/backups/commands';
 import { approximate } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
+import { useInContext } from '../../state/cluster/use-in-context';
 import { failureOf } from '../../state/actions/follow-job';
 import type { JobControl } from '../../state/actions/use-job';
 import { formatBytes } from '../../text/format';
@@ -101,7 +102,8 @@ interface DoneProps {
 
 function Done({ stream, report, size, saved }: DoneProps) {
   const { t } = useTranslation();
-  const { domain } = streamPlace(stream);
+  const inContext = useInContext();
+  const { account, domain } = streamPlace(stream);
   const { contents } = report;
   const name = savedName(report.name);
   if (saved.isExpired) return <Notice tone="warn" title={t('backup:expired')} announce />;
@@ -134,7 +136,7 @@ function Done({ stream, report, size, saved }: DoneProps) {
         <h3 className="type-label text-text-3">{t('backup:restoreTitle')}</h3>
         <p className="type-small text-text-3">{t('backup:restoreHint')}</p>
         <CodeBlock
-          text={unpackCommand(name, domain)}
+          text={unpackCommand(name, domain, (command) => inContext(command, account))}
           label={t('backup:restoreTitle')}
           copy={t('ui:copy')}
           copied={t('ui:copied')}

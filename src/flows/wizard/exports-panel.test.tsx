@@ -8,15 +8,17 @@ import { ExportsPanel } from './exports-panel';
 beforeAll(loadEnglishMessages);
 afterEach(cleanup);
 
+const inContext = (command: string, account: string | null) => `${String(account)}: ${command}`;
+
 it("the nats command includes the domain, without which it would create the stream in the user's own domain", () => {
   const other = { text: '', note: '' };
   const exports = { cli: { text: 'nats stream add S', note: '' }, json: other, kubernetes: other, terraform: other };
   const commandIn = (domain: string) =>
     ({ kind: 'streamCreate', account: accountId('APP'), domain: domainName(domain), config: '{}' }) as const;
-  const { rerender } = render(<ExportsPanel exports={exports} command={commandIn('')} />);
-  expect(screen.getByText('nats stream add S')).toBeDefined();
-  rerender(<ExportsPanel exports={exports} command={commandIn('edge1')} />);
-  expect(screen.getByText('nats --js-domain=edge1 stream add S')).toBeDefined();
+  const { rerender } = render(<ExportsPanel inContext={inContext} exports={exports} command={commandIn('')} />);
+  expect(screen.getByText('APP: nats stream add S')).toBeDefined();
+  rerender(<ExportsPanel inContext={inContext} exports={exports} command={commandIn('edge1')} />);
+  expect(screen.getByText('APP: nats --js-domain=edge1 stream add S')).toBeDefined();
 });
 
 it('shows a resource that has had two names only once one of them is chosen', () => {
@@ -27,7 +29,7 @@ it('shows a resource that has had two names only once one of them is chosen', ()
   };
   const exports = { cli: other, json: other, terraform: other, kubernetes: { text: 'as today', note: '', choices } };
   const command = { kind: 'streamCreate', account: accountId('APP'), domain: domainName(''), config: '{}' } as const;
-  render(<ExportsPanel exports={exports} command={command} />);
+  render(<ExportsPanel inContext={inContext} exports={exports} command={command} />);
   const shown = () => screen.queryByText(/^as /)?.textContent;
   fireEvent.click(screen.getByText('Kubernetes'));
   expect(shown()).toBeUndefined();

@@ -6,6 +6,7 @@ import type { ExportedConfig, KubernetesExport, NatsCommand } from '../../domain
 import { printable } from '../../lib/plain-json';
 import { useAccountNames } from '../../state/account/use-account-names';
 import { usePlan } from '../../state/actions/use-command';
+import type { InContext } from '../../state/cluster/use-in-context';
 import { literal } from '../../text/literal';
 import { formatList } from '../../text/locale';
 import { RadioField } from '../../ui/choice-field';
@@ -53,19 +54,18 @@ interface ExportsPanelProps {
   readonly exports: Readonly<Record<ExportForm, ExportText>>;
   /** The command to be sent. It supplies the domain, which is not part of any configuration. */
   readonly command: Command;
+  readonly inContext: InContext;
   /** Shown above every format. */
   readonly warning?: ReactNode;
 }
 
 /** The configuration in the formats of other tools, and the request itself, ready to copy. Folded until it is wanted. */
-export function ExportsPanel({ exports, command, warning }: ExportsPanelProps) {
+export function ExportsPanel({ exports, command, inContext, warning }: ExportsPanelProps) {
   const { t } = useTranslation();
   const [form, setForm] = useState<ExportForm | 'request'>('cli');
   const place = accountAndDomainOf(command);
-  const cli = {
-    ...exports.cli,
-    text: place === null ? exports.cli.text : withDomainOption(place.domain, exports.cli.text),
-  };
+  const inDomain = place === null ? exports.cli.text : withDomainOption(place.domain, exports.cli.text);
+  const cli = { ...exports.cli, text: inContext(inDomain, place?.account ?? null) };
   return (
     <details className="rounded-panel border border-line bg-panel" data-testid="wizard-export" data-form={form}>
       <summary className="type-section cursor-pointer px-3 py-2">{t('exports:title')}</summary>

@@ -12,6 +12,7 @@ import { defaults } from '../../../domain/config/schema/config';
 import { changesBetween } from '../../../domain/config/schema/diff';
 import { jsonText } from '../../../domain/config/schema/json-text';
 import { isRefused } from '../../../domain/config/stream/validate';
+import { useInContext } from '../../../state/cluster/use-in-context';
 import { useFlows } from '../../../state/flows';
 import { useClusterKey } from '../../../state/use-page-search';
 import { paths } from '../../../text/paths';
@@ -38,6 +39,7 @@ export function ConsumerReview({ stream, wizard, context, commandOf }: ConsumerR
   const json = jsonText(consumerSettings(config, unknown));
   const command = commandOf(json);
   const { t } = useTranslation();
+  const inContext = useInContext();
   const { texts, problems } = useFormFrame();
   const { edited } = context;
   const cluster = useClusterKey();
@@ -78,7 +80,7 @@ export function ConsumerReview({ stream, wizard, context, commandOf }: ConsumerR
         after={link}
         created={edited === null ? { stream, consumer, ...screen } : null}
       />
-      <ExportsPanel exports={exports} command={command} />
+      <ExportsPanel exports={exports} command={command} inContext={inContext} />
     </>
   );
 }

@@ -13,6 +13,7 @@ import { natsStreamAdd, natsStreamEdit } from '../../../domain/config/stream/nat
 import { terraformStream } from '../../../domain/config/stream/terraform';
 import { isRefused } from '../../../domain/config/stream/validate';
 import { streamRequest } from '../../../domain/config/stream/wire';
+import { useInContext } from '../../../state/cluster/use-in-context';
 import { ButtonLink } from '../../../ui/button';
 import { useTranslation } from '../../../ui/translate';
 import { nameInWidth } from '../../../widgets/text-width';
@@ -51,6 +52,7 @@ export function StreamReview({
   stream,
 }: StreamReviewProps) {
   const { t } = useTranslation();
+  const inContext = useInContext();
   const { problems } = useFormFrame();
   // The form may be that of a bucket, whose fields are not these.
   const texts = streamFormTexts(t);
@@ -89,6 +91,7 @@ export function StreamReview({
         }
       />
       <ExportsPanel
+        inContext={inContext}
         exports={exports}
         command={command}
         warning={

@@ -1,6 +1,7 @@
 import { consumerPlace } from '../../../domain/base/ids';
 import { fullName } from '../../../text/name-label';
 import { subjectOf } from '../../../domain/actions/commands/subject';
+import { useInContext } from '../../../state/cluster/use-in-context';
 import { useFlows } from '../../../state/flows';
 import { useHasProvider } from '../../../state/sign-in/use-tenant';
 import { useClusterKey } from '../../../state/use-page-search';
@@ -48,13 +49,14 @@ export function StepList({ steps }: { readonly steps: readonly GuideStep[] }) {
 function Aids({ aids, host }: { readonly aids: readonly StepAid[]; readonly host: HostKind }) {
   const { t } = useTranslation();
   const prefix = useServerNamePrefix();
+  const inContext = useInContext();
   // With systemd, the command is the same on every host.
   const commands = new Set(
     aids.flatMap((aid) =>
       aid.kind === 'host'
         ? (hostCommand(host, aid.task, aid.server, prefix) ?? [])
         : aid.kind === 'shell'
-          ? aid.text
+          ? inContext(aid.text, aid.account)
           : [],
     ),
   );

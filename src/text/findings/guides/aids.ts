@@ -3,6 +3,7 @@ import {
   consumerPlace,
   serverName,
   streamPlace,
+  type AccountId,
   type ConsumerKey,
   type ServerName,
   type StreamKey,
@@ -18,20 +19,20 @@ export function host(task: HostTask, servers: readonly ServerName[]): readonly S
 }
 
 /** `text` must be quoted already. An empty one, which could not be quoted, is left out. */
-export function shell(text: string): readonly StepAid[] {
-  return text === '' ? [] : [{ kind: 'shell', text }];
+export function shell(text: string, account: AccountId | null): readonly StepAid[] {
+  return text === '' ? [] : [{ kind: 'shell', text, account }];
 }
 
 /** Such as `nats stream info ORDERS`, in the stream's domain. */
 export function streamCli(call: string, stream: StreamKey, options: readonly string[] = []): readonly StepAid[] {
-  const { name, domain } = streamPlace(stream);
-  return shell(natsCommand(call, [name], [...options, ...domainOptions(domain)]));
+  const { account, name, domain } = streamPlace(stream);
+  return shell(natsCommand(call, [name], [...options, ...domainOptions(domain)]), account);
 }
 
 export function consumerCli(call: string, consumer: ConsumerKey): readonly StepAid[] {
   const { stream, name } = consumerPlace(consumer);
   const place = streamPlace(stream);
-  return shell(natsCommand(call, [place.name, name], domainOptions(place.domain)));
+  return shell(natsCommand(call, [place.name, name], domainOptions(place.domain)), place.account);
 }
 
 /** `label`: instead of the action's usual one. */

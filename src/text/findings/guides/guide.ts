@@ -1,5 +1,5 @@
 import type { Command, PeerTarget } from '../../../domain/actions/commands/command';
-import type { ServerName, StreamKey, ConsumerKey } from '../../../domain/base/ids';
+import type { AccountId, ServerName, StreamKey, ConsumerKey } from '../../../domain/base/ids';
 import type { FindingCode } from '../../../domain/cluster/diagnosis/codes';
 import type { Finding } from '../../../domain/cluster/diagnosis/finding';
 import type { ClusterPart } from '../../../domain/cluster/model/cluster-part';
@@ -11,7 +11,7 @@ export type StepAid =
   /** A command for a server's host, which depends on how the server is run. */
   | { readonly kind: 'host'; readonly task: HostTask; readonly server: ServerName }
   /** A command that is the same everywhere, already quoted. */
-  | { readonly kind: 'shell'; readonly text: string }
+  | { readonly kind: 'shell'; readonly text: string; readonly account: AccountId | null }
   /** A button that opens the action's plan, for those who may run it. */
   | { readonly kind: 'repair'; readonly command: Command; readonly label?: MessageKey }
   /** A button that opens the two steps which rebuild a stream's replicas from its leader's. */

@@ -98,6 +98,7 @@ describe('diverged replicas', () => {
     expect(aidsOf(steps)).toContainEqual({
       kind: 'shell',
       text: 'nats backup stream S ./S-backup --check --js-domain=hub',
+      account: 'APP',
     });
   });
 });

@@ -56,7 +56,12 @@ export const repairGuides: Guides<FindingCode> = {
     host('start', namedServers(finding, 'servers')),
     [],
     replaceMissing(finding),
-    [...firstStream(finding).flatMap((one) => shell(backupCommands(streamPlace(one)).restore)), ...pages(finding)],
+    [
+      ...firstStream(finding).flatMap((one) =>
+        shell(backupCommands(streamPlace(one)).restore, streamPlace(one).account),
+      ),
+      ...pages(finding),
+    ],
   ],
   // Not a removal of the stream's peers, which needs a leader to be verified and does not count what is lost.
   streamNoQuorum: (finding) => [host('start', namedServers(finding, 'servers')), [], replaceMissing(finding)],
@@ -164,7 +169,7 @@ function stepDown(stream: StreamKey): readonly StepAid[] {
 }
 
 function backUp(stream: StreamKey): readonly StepAid[] {
-  return shell(backupCommands(streamPlace(stream)).backup);
+  return shell(backupCommands(streamPlace(stream)).backup, streamPlace(stream).account);
 }
 
 function rebuild(stream: StreamKey): StepAid {
