@@ -124,8 +124,7 @@ export async function openConsole(
   const clock = { ...systemClock(), random: () => 1 };
   const transport = fakeTransport(cluster, clock, filter);
   const connectTransport = () => Promise.resolve(ok(transport));
-  const { flows: _flows, ...own } = writing;
-  const deps = { ...memoryEngineDeps(), clock, connectTransport, ...own };
+  const deps = { ...memoryEngineDeps(), clock, connectTransport, ...writing };
   const link = { delay: 0 };
   const client = new EngineClient(inProcess(deps, link), deps.build);
   const login = { urls: [], credentials: { kind: 'anonymous' }, inboxPrefix: null } as const;
