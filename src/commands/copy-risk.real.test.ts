@@ -75,6 +75,23 @@ describeLines('2.14', '2.11')('copying streams between four %s servers', (line) 
     await expectWhole('TWO', 1);
   }, 120_000);
 
+  it('an interest stream is not moved while messages that no consumer reads could fill it', async () => {
+    const config = { name: 'PART', subjects: ['PART.>'], retention: 'interest', max_msgs: 100 };
+    await api('STREAM.CREATE.PART', config);
+    const consumer = { durable_name: 'READER', ack_policy: 'explicit', filter_subject: 'PART.read' };
+    await api('CONSUMER.DURABLE.CREATE.PART.READER', { stream_name: 'PART', config: consumer });
+    const { page, row } = await operated.connected((rows) =>
+      rows.some(
+        (one) => one.name === 'PART' && one.config !== null && one.state?.consumers === 1 && one.health === 'healthy',
+      ),
+    );
+    const move = { kind: 'streamMove', stream: row('PART')!.key, from: leaderOf(row('PART'))! } as const;
+    expect(await operated.refusalOf(page, move)).toBe('interestAtRisk');
+
+    await api('STREAM.UPDATE.PART', { ...config, subjects: ['PART.read'] });
+    expect((await permitted(page, move)).detour).toBe(true);
+  }, 120_000);
+
   if (hasInterestFault)
     it('an R1 interest stream moves and scales under traffic by way of temporary settings, and loses nothing', async () => {
       const { page, move, edit } = await withBacklog('ONE', 'interest', 1);

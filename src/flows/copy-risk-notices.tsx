@@ -36,7 +36,6 @@ export function DetourNotice() {
   return (
     <Notice tone="unknown" title={t('moves:detour.title')}>
       <p>{t('moves:detour.how')}</p>
-      <p>{t('moves:detour.leftOver')}</p>
       <p>{t('moves:detour.interrupted')}</p>
     </Notice>
   );
@@ -50,7 +49,6 @@ export function StreamsOnDetour({ streams }: { readonly streams: readonly Stream
       <Notice tone="unknown" title={t('moves:detour.streams', { count: streams.length })}>
         <p className="text-text wrap-anywhere">{nameList(t, streams.map(nameOf), maxNamesShown)}</p>
         <p>{t('moves:detour.how')}</p>
-        <p>{t('moves:detour.leftOver')}</p>
       </Notice>
     )
   );

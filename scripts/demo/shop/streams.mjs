@@ -56,7 +56,7 @@ const ofOrders = [
     config: {
       name: 'SHIPMENTS',
       description: 'Parcels that wait for their carrier',
-      subjects: ['shipments.>'],
+      subjects: ['shipments.packed.*'],
       retention: 'interest',
       ...replicated,
     },

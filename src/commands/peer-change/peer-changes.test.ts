@@ -142,6 +142,26 @@ describe('an R2 interest stream on 2.15', () => {
     expect(JSON.stringify(stream.config)).not.toContain(realSettingsKey);
   });
 
+  it.each([
+    [{ max_msgs: 1000 }, 'S.a', false],
+    [{ max_bytes: 1e9 }, 'S.a', false],
+    [{ max_msgs: 1000, sources: [{ name: 'OTHER' }] }, 'S.>', false],
+    [{ max_msgs: 1000 }, 'S.>', true],
+    [{ max_msgs: 1000, subjects: ['S.a'] }, 'S.*', true],
+    [{}, 'S.a', true],
+  ])('with %j and a consumer of %s, moves only if no unwanted message can fill it', async (config, filter, moves) => {
+    const { stream, plan, clock } = await session({
+      copies: ['n1', 'n3'],
+      config: { retention: 'interest', ...config },
+    });
+    expect((await plan(move)).detour).toBe(true);
+    stream.consumerStates?.set('C', { config: { filter_subject: filter } });
+    await clock.advance(70_000);
+    expect((await plan(move)).permit).toEqual(
+      moves ? { kind: 'allowed' } : { kind: 'refused', reason: 'interestAtRisk' },
+    );
+  });
+
   it('may keep temporary settings that were sent and have not shown yet', async () => {
     const { plan, run, transport } = await moving(true);
     transport.change = () => Promise.resolve(accepted);

@@ -322,7 +322,7 @@ describe('kills', () => {
 });
 
 describe('temporary settings', () => {
-  it('accepts that messages without a consumer fill an interest stream only if the plan named such settings', () => {
+  it('finds that messages without a consumer have filled an interest stream', () => {
     const readers = [{ name: 'C', topic: 'a', ackPolicy: 'explicit', fates: [], settings: {} }] as const;
     const scene = { ...interest, readers, settings: { max_msgs: 12 } };
     const filled = (plan: Partial<Evidence['plan']>) => {
@@ -331,7 +331,7 @@ describe('temporary settings', () => {
       const published = evidence.ledger.published.map((one) => (one.id < 10 ? one : { ...one, topic: 'b' as const }));
       return judge({ ...evidence, ledger: { ...evidence.ledger, published } }).breaches.map(({ rule }) => rule);
     };
-    expect([filled({}), filled({ detour: true })]).toEqual([['verifiedAfterLoss'], []]);
+    expect(filled({ detour: true })).toEqual(['verifiedAfterLoss']);
   });
 });
 

@@ -11,6 +11,8 @@ export interface ScriptedNode {
   /** Unix time in milliseconds. */
   started: number;
   seq: number;
+  /** Default: the cluster's. */
+  version?: string;
   /** `server_tags`. Default: none. */
   tags?: readonly string[];
   /** Set if the server is in a different cluster from the rest. */

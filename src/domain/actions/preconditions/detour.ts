@@ -16,17 +16,20 @@ import { realSettingsOf } from '../../cluster/model/real-settings';
 const longestLog = { messages: 65_536, bytes: 8 * 2 ** 20 };
 
 /** `notReady`: the stream has not been read, or has temporary settings already. */
-export type DetourObstacle = 'notReady' | 'unchangeable' | 'perSubject' | 'maxMsgs' | 'maxBytes';
+export type DetourObstacle = 'notReady' | 'unchangeable' | 'perSubject' | 'unwanted' | 'maxMsgs' | 'maxBytes';
 
 /**
  * With Limits retention, a stream also keeps what its consumers have acknowledged. It then refuses new messages at a
  * limit, so at least half of each must be free. A limit for each subject would refuse them at once, or discard old ones.
+ * Messages that no consumer wants would stay afterwards, and take the room of those that one needs.
  */
 export function detourObstacle(stream: StreamModel): DetourObstacle | null {
-  const { key, config, state, replicas } = stream;
+  const { key, config, state, replicas, consumers } = stream;
   if (config === null || state === null || realSettingsOf(stream) !== null) return 'notReady';
   if (config.sealed || isSystemMade(key)) return 'unchangeable';
   if (config.maxMessagesPerSubject !== 'unlimited') return 'perSubject';
+  const isLimited = config.maxMessages !== 'unlimited' || config.maxBytes !== 'unlimited';
+  if (isLimited && consumers?.hasUnwanted === true) return 'unwanted';
   const replayed = replicas.length > 1 ? Math.min(removedFrom(state), longestLog.messages) : 0;
   if (!hasRoom(state.messages, replayed, config.maxMessages)) return 'maxMsgs';
   return hasRoom(state.bytes, replayed > 0 ? longestLog.bytes : 0, config.maxBytes) ? null : 'maxBytes';

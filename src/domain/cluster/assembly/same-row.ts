@@ -90,6 +90,7 @@ function sameConsumers(a: StreamModel['consumers'], b: StreamModel['consumers'])
       a.complete === b.complete &&
       a.isUnread === b.isUnread &&
       a.isOmitted === b.isOmitted &&
+      a.hasUnwanted === b.hasUnwanted &&
       a.unknown === b.unknown)
   );
 }

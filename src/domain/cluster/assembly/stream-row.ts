@@ -23,7 +23,8 @@ import {
   lastSeenOf,
   type AssemblyContext,
 } from './server-snapshots';
-import { claimsLeadership, type StreamRecord } from './stream-record';
+import { claimsLeadership, consumersIn, type StreamRecord } from './stream-record';
+import { withUnwanted } from './unwanted-subjects';
 
 export interface StreamInput {
   readonly domain: DomainName;
@@ -69,6 +70,7 @@ export function streamRow(context: AssemblyContext, input: StreamInput): StreamM
   const sources = source?.detail.sources ?? [];
   const upstreams = leader === null ? [] : mirror === null ? sources : [mirror, ...sources];
   const intake = intakeOf({ config, state, upstreams, ledFor: ledFor(leader) });
+  const consumers = consumerCount(records, replicas, context.facts.accounts.get(account)?.oversize?.value === true);
   const row: StreamModel = {
     key: previous?.key ?? streamKey(domain, account, name),
     domain,
@@ -94,7 +96,7 @@ export function streamRow(context: AssemblyContext, input: StreamInput): StreamM
       reported && quorum.have !== null && leadership.kind !== 'unknown' ? Math.max(0, quorum.have - quorum.need) : null,
     state,
     clockShift: source === null ? (previous?.clockShift ?? 0) : clockShiftOf(source),
-    consumers: consumerCount(records, replicas, context.facts.accounts.get(account)?.oversize?.value === true),
+    consumers: withUnwanted(consumers, config, () => (source && consumersIn(source)?.value) ?? []),
     asOf: source?.stamp.at ?? remembered?.lastSeen ?? null,
     created: createdBy(context, records) ?? source?.detail.created ?? remembered?.created ?? null,
     mirror,

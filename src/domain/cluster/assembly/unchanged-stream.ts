@@ -35,7 +35,9 @@ export function isStreamUnchanged(
       !sameAsOf(replica.asOf, record.stamp.at, slack)
     )
       return false;
-    return sameDetail(record, known.detail, configured) && sameConsumerNames(record, known);
+    return (
+      sameDetail(record, known.detail, configured) && sameConsumers(record, known, config?.retention === 'interest')
+    );
   });
 }
 
@@ -50,13 +52,17 @@ function sameDetail({ snapshot, detail }: StreamRecord, known: ReportedStream, c
   );
 }
 
-function sameConsumerNames({ source, detail }: StreamRecord, known: StreamRecord): boolean {
+/** The row of an interest stream depends on its consumers' filters too. */
+function sameConsumers({ source, detail }: StreamRecord, known: StreamRecord, isInterest: boolean): boolean {
   if (source.kept === known.source.kept) return true;
   const now = source.kept.get(detail.name)?.consumers;
   const then = known.source.kept.get(detail.name)?.consumers;
   if (now === then) return true;
   if (now?.created !== then?.created || now?.value.length !== then?.value.length) return false;
-  return now?.value.every(({ name }, index) => name === then?.value[index]?.name) ?? true;
+  return (now?.value ?? []).every(({ name, config }, index) => {
+    const before = then?.value[index];
+    return name === before?.name && (!isInterest || deepEqual(config?.filterSubjects, before.config?.filterSubjects));
+  });
 }
 
 function sameSources(a: ReportedStream, b: ReportedStream): boolean {

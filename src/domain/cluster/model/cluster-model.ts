@@ -248,6 +248,8 @@ export interface ConsumerCount {
   readonly unknown?: number;
   /** They are not polled, because their account has too many for one reply. */
   readonly isOmitted?: true;
+  /** The stream has Interest retention, and may take messages that none of its durable consumers wants. */
+  readonly hasUnwanted?: true;
 }
 
 export interface StreamModel {

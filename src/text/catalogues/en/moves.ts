@@ -33,6 +33,8 @@ export default {
       'The settings of a sealed stream, or of one that the servers create, cannot be changed. Back it up, and restore it where you need it.',
     perSubject:
       'The stream has a limit for each subject, which would refuse or discard messages meanwhile. Remove that limit first.',
+    unwanted:
+      'The stream may take subjects that no durable consumer reads. Their messages would stay, and displace others at its limits. Narrow its subjects to those that are read, or remove its limits on messages and bytes.',
     maxMsgs:
       'The stream is too close to its limit on messages. It needs half of it free, and room for up to 65,536 recent messages. Raise the limit first.',
     maxBytes:
@@ -45,8 +47,6 @@ export default {
     streams_one: '{{count}} stream gets temporary settings, to move safely',
     streams_other: '{{count}} streams get temporary settings, to move safely',
     how: 'With Interest retention, a replica would be without its consumers during this change, and would discard messages. So Conclave sets the retention to Limits, makes the change, and sets it back. Until then the stream also keeps messages that no consumer needs, and if they fill it, it refuses new ones.',
-    leftOver:
-      'Messages on subjects that no consumer reads stay in the stream afterwards, and count toward its limits. A full stream then discards its oldest messages, even if a consumer needs them, or refuses new ones. If the stream gets such messages, purge those subjects after the change.',
     interrupted: 'If Conclave is stopped in between, a finding says what is left to do.',
     setBack: 'Set back temporary settings…',
   },

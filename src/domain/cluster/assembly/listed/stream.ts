@@ -11,6 +11,7 @@ import { conditionMark, conditionOf, healthOf, intakeOf, type StreamHealth } fro
 import { followerMark } from '../../model/marks';
 import { isStuck, type Leadership } from '../../raft/leadership';
 import type { AssemblyContext } from '../server-snapshots';
+import { withUnwanted } from '../unwanted-subjects';
 import { listedGroup, type ListedGroup } from './group';
 
 export interface ListedStreamInput {
@@ -68,7 +69,9 @@ export function listedStreamRow(context: AssemblyContext, input: ListedStreamInp
     spare: quorum.have === null || leadership.kind === 'unknown' ? null : Math.max(0, quorum.have - quorum.need),
     state,
     clockShift: stamp ? Math.round((stamp.at - stamp.time) / 1000) * 1000 || 0 : 0,
-    consumers: consumersOf(stream, leadership),
+    consumers: withUnwanted(consumersOf(stream, leadership), config, () =>
+      [...(stream.consumers?.items.values() ?? [])].flatMap(({ report }) => report?.detail ?? []),
+    ),
     asOf: stamp?.at ?? remembered?.lastSeen ?? null,
     created: detail?.created ?? remembered?.created ?? null,
     mirror,
