@@ -16,6 +16,7 @@ const publishByScope = {
     '$JS.API.STREAM.NAMES',
     '$JS.API.STREAM.LIST',
     '$JS.API.STREAM.INFO.*',
+    '$JS.API.CONSUMER.NAMES.*',
     '$JS.API.CONSUMER.LIST.*',
     '$JS.API.CONSUMER.INFO.*.*',
   ],

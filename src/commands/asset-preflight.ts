@@ -25,9 +25,10 @@ import { compareStreamConfig, type StreamEnvironment } from '../domain/config/st
 import { serverLimits } from '../domain/config/stream/context';
 import { existingStreams } from '../domain/config/stream/existing';
 import { readStreamConfig } from '../domain/config/stream/wire';
+import { consumerNamesPage } from '../wire/ops/consumer-info';
 import { headOf, messageHeadReply, type SequencedMessageHead } from '../wire/ops/message-head';
 import { matchingReply, streamInfoReply } from '../wire/ops/stream-info';
-import { isRefusal, requestStreamInfo, type Queried } from './account/api-request';
+import { isRefusal, requestApi, requestStreamInfo, type Queried } from './account/api-request';
 import { requestConsumerInfo } from './account/consumer';
 import type { PipelineDeps } from './deps';
 import { requestMessage } from './messages/request-message';
@@ -42,13 +43,14 @@ export async function runAssetPreflight(deps: PipelineDeps, preflight: AssetPref
     case 'consumer':
       return runConsumerPreflight(deps, preflight);
     case 'streamContent': {
-      const content = await contentOf(deps, streamPlace(preflight.stream), preflight.filter);
-      return content.ok ? { kind: 'streamContent', content: content.value } : goneOrNothing(content.error);
+      const place = streamPlace(preflight.stream);
+      const content = await contentOf(deps, place, preflight.filter);
+      return content.ok ? { kind: 'streamContent', content: content.value } : goneOrNothing(deps, place, content.error);
     }
     case 'message': {
       const place = streamPlace(preflight.stream);
       const content = await contentOf(deps, place, null);
-      if (!content.ok) return goneOrNothing(content.error);
+      if (!content.ok) return goneOrNothing(deps, place, content.error);
       const message = await requestMessageHead(deps, place, `{"seq":${String(preflight.sequence)}}`);
       if (message.ok) return { kind: 'message', content: content.value, message: message.value };
       return isRefusal(message.error, 'messageNotFound')
@@ -62,12 +64,13 @@ async function runConsumerPreflight(
   deps: PipelineDeps,
   { consumer, start }: Extract<AssetPreflight, { kind: 'consumer' }>,
 ): Promise<PreflightResult> {
+  const { stream, name } = consumerPlace(consumer);
   const info = await requestConsumerInfo(deps, consumer);
-  if (!info.ok) return goneOrNothing(info.error);
+  if (!info.ok) return goneOrNothing(deps, streamPlace(stream), info.error, name);
   const { facts, config } = info.value;
   if (start === undefined || config.optStartTime === null) return { kind: 'consumer', facts, config };
   const since = JSON.stringify({ start_time: config.optStartTime, next_by_subj: '>' });
-  const first = await requestMessageHead(deps, streamPlace(consumerPlace(consumer).stream), since);
+  const first = await requestMessageHead(deps, streamPlace(stream), since);
   if (!first.ok && !isRefusal(first.error, 'messageNotFound')) return noPreflightResult;
   return { kind: 'consumer', facts, config, first: first.ok ? first.value.sequence : null };
 }
@@ -104,7 +107,7 @@ async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config:
     requestConsumerInfo(deps, key),
   ]);
   const model = deps.model();
-  if (!info.ok) return goneOrNothing(info.error);
+  if (!info.ok) return goneOrNothing(deps, place, info.error);
   const isNew = !own.ok && (isRefusal(own.error, 'consumerNotFound') || own.error.kind === 'unsendable');
   if (model === null || (!own.ok && !isNew)) return noPreflightResult;
   const present = own.ok ? { ...own.value, created: own.value.facts.created } : null;
@@ -153,7 +156,25 @@ export function requestMessageHead(
   return requestMessage(deps, place, { body, family: messageHeadReply, fromReplica: headOf });
 }
 
-function goneOrNothing(failure: AccountQueryFailure): PreflightResult {
-  if (isRefusal(failure, 'streamNotFound')) return { kind: 'streamGone' };
-  return isRefusal(failure, 'consumerNotFound') ? { kind: 'consumerGone' } : noPreflightResult;
+/**
+ * A server that does not run its replica also says that a stream or consumer is not found. That is therefore confirmed
+ * with `CONSUMER.NAMES`, to which only the meta leader responds.
+ */
+async function goneOrNothing(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  failure: AccountQueryFailure,
+  consumer?: string,
+): Promise<PreflightResult> {
+  if (!isRefusal(failure, 'streamNotFound') && !isRefusal(failure, 'consumerNotFound')) return noPreflightResult;
+  const tokens = ['CONSUMER', 'NAMES', place.name];
+  for (let offset = 0; ;) {
+    const page = await requestApi(deps, place, tokens, JSON.stringify({ offset }), consumerNamesPage);
+    if (!page.ok) return isRefusal(page.error, 'streamNotFound') ? { kind: 'streamGone' } : noPreflightResult;
+    const { names, total } = page.value;
+    if (consumer === undefined || names.includes(consumer)) return noPreflightResult;
+    offset += names.length;
+    if (offset >= total) return { kind: 'consumerGone' };
+    if (names.length === 0) return noPreflightResult;
+  }
 }

@@ -2,17 +2,15 @@ import { expect, it } from 'vitest';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { commandSession, replyOf } from '../../testing/command-session';
 import { createCommands } from '../create-commands';
+import { requestConsumerInfo } from './consumer';
 
 const consumer = consumerKey(streamKey(domainName(''), accountId('APP'), streamName('S')), consumerName('C'));
-const command = { kind: 'consumerDelete', consumer } as const;
 const notFound = { error: { code: 404, err_code: 10014, description: 'consumer not found' } };
 
-/** The permit for an existing consumer when the first `times` requests get "not found" after `after` ms. */
-async function permitAfter(after: number, times: number) {
+/** Whether an existing consumer is found when the first `times` requests get "not found" after `after` ms. */
+async function isFoundAfter(after: number, times: number) {
   const session = await commandSession(createCommands);
   session.stream.consumers = ['C'];
-  // The first plan loads the required modules.
-  expect((await session.plan(command)).permit).toEqual({ kind: 'allowed' });
   const { clock, transport } = session;
   const request = transport.request.bind(transport);
   let denied = 0;
@@ -21,15 +19,14 @@ async function permitAfter(after: number, times: number) {
     denied += 1;
     return new Promise((resolve) => void clock.after(after, () => resolve(replyOf(notFound))));
   };
-  const planning = session.plan(command);
+  const asked = requestConsumerInfo(session.commands.pipeline, consumer);
   await clock.advance(after);
   await clock.advance(after);
-  return (await planning).permit;
+  return (await asked).ok;
 }
 
 it('"consumer not found" is trusted if it arrives immediately, and otherwise only when repeated', async () => {
-  const gone = { kind: 'refused', reason: 'consumerGone' };
-  expect(await permitAfter(10, 1)).toEqual(gone);
-  expect(await permitAfter(500, 1)).toEqual({ kind: 'allowed' });
-  expect(await permitAfter(500, 2)).toEqual(gone);
+  expect(await isFoundAfter(10, 1)).toBe(false);
+  expect(await isFoundAfter(500, 1)).toBe(true);
+  expect(await isFoundAfter(500, 2)).toBe(false);
 });

@@ -151,10 +151,13 @@ function accountApi(cluster: ScriptedCluster, account: string, what: string, bod
     .filter((stream) => stream.account === account)
     .sort((a, b) => (a.name < b.name ? -1 : 1));
   const [, call = '', asked = '', name = ''] =
-    /^(STREAM\.INFO|STREAM\.MSG\.GET|CONSUMER\.INFO|CONSUMER\.LIST)\.([^.]+)\.?([^.]*)$/.exec(what) ?? [];
+    /^(STREAM\.INFO|STREAM\.MSG\.GET|CONSUMER\.INFO|CONSUMER\.LIST|CONSUMER\.NAMES)\.([^.]+)\.?([^.]*)$/.exec(what) ??
+    [];
   const stream = cluster.streams.get(streamId(account, asked));
   if (call !== '' && !stream)
     return api('stream_info', { error: { code: 404, err_code: 10059, description: 'stream not found' } });
+  if (stream && call === 'CONSUMER.NAMES')
+    return api('consumer_names', page('consumers', stream.consumers, 1024, body));
   if (stream?.offline !== undefined) {
     const [code, what] = call === 'STREAM.INFO' ? [10194, 'stream'] : [10195, 'consumer'];
     return api('info', { error: { code: 500, err_code: code, description: `${what} is offline: ${stream.offline}` } });

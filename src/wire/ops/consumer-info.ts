@@ -11,6 +11,7 @@ import {
   nanoseconds,
   optional,
   rows,
+  size,
   text,
   textOrNull,
   timeOrNull,
@@ -82,3 +83,9 @@ function pinnedGroup(value: unknown): PriorityGroup {
     since: client === null ? null : optional(group, 'pinned_ts', timeOrNull, null),
   };
 }
+
+/** `CONSUMER.NAMES`, one page of 1,024. */
+export const consumerNamesPage = apiFamily('CONSUMER.NAMES', (reply) => ({
+  total: field(reply, 'total', size),
+  names: rows(reply, 'consumers', text),
+}));
