@@ -1,5 +1,4 @@
 import { connectAs } from '../scripts/demo/client.mjs';
-import { ackAllVersions, isInRange } from '../src/domain/cluster/diagnosis/servers/ack-all-fault';
 import { askAs, createStream } from '../src/testing/account-api';
 import { configuredAccounts } from '../src/testing/account-worlds';
 import { sampleServers } from '../src/testing/monitoring';
@@ -107,14 +106,11 @@ test('a rollup is confirmed as a purge, and the audit log shows it', { tag: '@ve
   const name = 'LEDGER_OF_ALL_PAYMENTS_IN_THE_EUROPEAN_REGION_2026';
   const subject = 'ledger.payments.europe.customer-0123456789-0123456789-0123456789-0123456789.balance';
   await createStream(world.cluster, { name, subjects: ['ledger.>'], allow_rollup_hdrs: true }, 'orders');
-  const reader = { stream_name: name, config: { durable_name: 'batcher', ack_policy: 'all', ack_wait: 3600e9 } };
-  await askAs(world.cluster, 'orders', `CONSUMER.DURABLE.CREATE.${name}.batcher`, reader);
   await logIn(page, world, system);
   await goTo(page, `streams/ORDERS/${name}/publish`);
   await addConnection(page, 'ORDERS', passwordOf(of.ORDERS));
   const app = await connectAs(world.cluster, 'orders');
   for (const to of ['ledger.other', subject, subject, subject]) await app.request(to);
-  await (await app.jetstream().consumers.get(name, 'batcher')).next();
   await app.close();
 
   await goTo(page, `streams/ORDERS/${name}/publish`);
@@ -128,9 +124,6 @@ test('a rollup is confirmed as a purge, and the audit log shows it', { tag: '@ve
   const dialog = page.getByRole('dialog');
   const confirm = dialog.getByRole('button', { name: 'Publish and purge' });
   await expect(dialog).toContainText('Deletes at most 3 messages out of 4');
-  const { version } = (await world.cluster.monitor('n1', '/varz')) as { version: string };
-  const isFaulty = ackAllVersions.some((range) => isInRange(version, range));
-  await expect(dialog.getByText('Consumer batcher has the ack policy “all”')).toHaveCount(Number(isFaulty));
   await expect(confirm).toHaveAttribute('aria-disabled', 'true');
   await expectCleanAtRest(page);
   await dialog.getByRole('textbox').fill(name);

@@ -5,7 +5,7 @@ import { serverMs } from '../domain/base/time';
 import { jsonText } from '../domain/config/schema/json-text';
 import type { Json } from '../domain/config/schema/write';
 import { describeFaults, outcomeOf, type CommandTestSession, type FaultCase } from '../testing/command-faults';
-import { commandSession, replyOf } from '../testing/command-session';
+import { commandSession, failing, replyOf } from '../testing/command-session';
 import { electMetaLeader } from '../testing/scripted-server/answer';
 import { addStream, type ScriptedConsumer } from '../testing/scripted-server/cluster';
 import { createCommands } from './create-commands';
@@ -195,6 +195,58 @@ describe('a deleted consumer', () => {
       kind: 'verified',
       result: { kind: 'consumerDeleted', isBack: true },
     });
+  });
+});
+
+describe('a deletion whose request is lost', () => {
+  it.each<[Command, string, number]>([
+    [{ kind: 'streamDelete', stream }, '.STREAM.INFO.', 10_059],
+    [{ kind: 'consumerDelete', consumer }, '.CONSUMER.INFO.', 10_059],
+    [{ kind: 'consumerDelete', consumer }, '.CONSUMER.INFO.', 10_014],
+  ])('is not verified by a server that does not run its replica (%#)', async (command, info, code) => {
+    const session = await commandSession(createCommands);
+    await withConsumer()(session);
+    const { transport } = session;
+    const request = transport.request.bind(transport);
+    const notFound = replyOf({ error: { code: 404, err_code: code, description: 'not found' } });
+    session.answerWith(failing({ code: 'outcomeUnknown' }), () => {
+      transport.request = (subject, ...rest) =>
+        subject.includes(info) ? Promise.resolve(notFound) : request(subject, ...rest);
+    });
+    expect(await outcomeOf(session, command)).toEqual({ kind: 'notVerified', reason: 'timeout' });
+  });
+});
+
+describe('a stream that is being converted', () => {
+  const limited = { name: 'S', subjects: ['S.>'], num_replicas: 3, max_msgs: 500, ...filled };
+  const edit = (change: object): Command => ({
+    kind: 'streamUpdate',
+    stream,
+    config: JSON.stringify({ ...limited, ...change }),
+  });
+
+  it.each<[string, Command, boolean]>([
+    ['a purge', purge, false],
+    ['the deletion of a message', { kind: 'messageDelete', stream, sequence: 7, erase: true }, false],
+    ['scaling', { kind: 'streamScale', stream, replicas: 1 }, false],
+    ['a lower limit', edit({ max_msgs: 400 }), false],
+    ['a new limit', edit({ max_msgs: 600, max_bytes: 1e6 }), false],
+    ['another edit', edit({ max_msgs: 600, description: 'new' }), false],
+    ['a higher limit', edit({ max_msgs: 600 }), true],
+    ['the removal of a limit', edit({ max_msgs: -1 }), true],
+    ['its deletion', { kind: 'streamDelete', stream }, true],
+  ])('allows %s (%#) only if the copy stays true', async (_, command, isAllowed) => {
+    const converting = new Set([stream]);
+    const session = await commandSession((deps) =>
+      createCommands({ ...deps, isConverting: (key) => converting.has(key) }),
+    );
+    session.stream.config = limited;
+    const allowed = { kind: 'allowed' };
+    expect((await session.plan(command)).permit).toEqual(
+      isAllowed ? allowed : { kind: 'refused', reason: 'converting' },
+    );
+    converting.clear();
+    expect((await session.plan(command)).permit).toEqual(allowed);
   });
 });
 

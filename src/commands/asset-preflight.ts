@@ -15,7 +15,7 @@ import {
   type StreamAddress,
   type StreamKey,
 } from '../domain/base/ids';
-import { lowestVersion } from '../domain/base/version';
+import { lowestVersion, versionsIn } from '../domain/base/version';
 import type { ClusterModel } from '../domain/cluster/model/cluster-model';
 import { consumersOf } from '../domain/cluster/model/stream-consumers';
 import { placementContext } from '../domain/cluster/placement/constraints';
@@ -113,6 +113,7 @@ async function compareWithConsumer(deps: PipelineDeps, key: ConsumerKey, config:
   const present = own.ok ? { ...own.value, created: own.value.facts.created } : null;
   const { edit, ...comparison } = compareConsumerConfig(config, present, place.name, {
     version: lowestVersion(model.servers.values()),
+    versions: versionsIn(model.servers.values(), place.domain),
     stream: readStreamConfig(info.value.config).config,
     consumers: otherConsumers(model, key),
     limits: null,

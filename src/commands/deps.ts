@@ -49,6 +49,8 @@ export interface CommandDeps {
   };
   /** A failed message that is published again by hand is noted here. */
   readonly failures?: () => FailureLedger;
+  /** Whether a conversion that is not over involves the stream. */
+  readonly isConverting?: (stream: StreamKey) => boolean;
   /** The user is an observer: its requests go through imports, and none of them changes anything. */
   readonly isReadOnly: () => boolean;
   /** The user's permissions as reported by USER.INFO. `null`: unrestricted. */

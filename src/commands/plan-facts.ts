@@ -1,13 +1,15 @@
 import type { PermitContext } from '../domain/actions/commands/action';
 import type { Command } from '../domain/actions/commands/command';
 import type { PreflightResult } from '../domain/actions/commands/preflight';
-import { streamExposedBy } from '../domain/actions/rules/lost-acks';
-import { streamPlace } from '../domain/base/ids';
+import { acksRefusal, mayLoseAcks, streamExposedBy } from '../domain/actions/rules/lost-acks';
+import { streamPlace, type StreamKey } from '../domain/base/ids';
+import { err, ok } from '../lib/result';
 import { accountLimits } from './account/account';
+import type { Queried } from './account/api-request';
 import type { PipelineDeps } from './deps';
 import { listConsumerStates, readStored } from './stored-messages';
 
-type PlanFacts = Pick<PermitContext, 'stored' | 'listedConsumers' | 'accountLimits'>;
+type PlanFacts = Pick<PermitContext, 'stored' | 'listedConsumers' | 'accountLimits' | 'isConverting'>;
 
 /** Reads what only a plan needs. The pre-flight, in contrast, is also repeated while the outcome is verified. */
 export async function readPlanFacts(
@@ -26,7 +28,18 @@ export async function readPlanFacts(
   ]);
   return {
     stored,
-    ...(consumers?.ok === true && { listedConsumers: consumers.value }),
+    isConverting: 'stream' in command && deps.isConverting?.(command.stream) === true,
+    ...(consumers !== null && { listedConsumers: consumers.ok ? consumers.value : null }),
     ...(limits?.ok === true && { accountLimits: limits.value }),
   };
+}
+
+/** The guard of `lost-acks.ts`, for a write that removes a subject's messages without a plan. */
+export async function checkAcks(deps: PipelineDeps, stream: StreamKey): Queried<null> {
+  const model = deps.model();
+  if (model === null) return err({ kind: 'notLive' });
+  if (!mayLoseAcks(model, stream)) return ok(null);
+  const listed = await listConsumerStates(deps, streamPlace(stream));
+  const reason = acksRefusal(model, stream, listed.ok ? listed.value : null, null);
+  return reason === null ? ok(null) : err({ kind: 'notSent', reason });
 }

@@ -1,6 +1,6 @@
 import '../testing/engine/websocket';
 import type { NatsConnection } from 'nats.ws';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
 import { isAtLeast } from '../../scripts/cluster/version.mjs';
 import { waitFor } from '../../scripts/cluster/wait.mjs';
@@ -136,4 +136,39 @@ describeLines(
     await waitFor(isChecked, { what: 'the removals that come later', timeoutMs: 240_000 });
     expect((await gone()).filter((one) => one.gone > (one.removes?.[1] ?? 0))).toEqual([]);
   }, 300_000);
+});
+
+describeLines('2.12')('deleting a message that awaits its ack on a %s server', (line) => {
+  let cluster: Cluster;
+  const { api, ask, connected, closePages, publish, refusalOf, run } = operate(
+    line,
+    () => cluster,
+    () => Promise.resolve(createCommands),
+  );
+  beforeAll(async () => {
+    cluster = await startCluster({ binary: (await ensureNatsServer({ line })).path, names: ['n1', 'n2', 'n3'] });
+    await cluster.waitUntilHealthy();
+  }, 120_000);
+  afterAll(() => {
+    closePages();
+    return cluster.dispose();
+  });
+
+  it('takes no other message from a consumer with the ack policy “all”', async () => {
+    await api('STREAM.CREATE.S', { name: 'S', subjects: ['S.>'], retention: 'interest' });
+    await api('CONSUMER.CREATE.S.C', { stream_name: 'S', config: { durable_name: 'C', ack_policy: 'all' } });
+    await publish('S', 50);
+    const client = await connectAs(cluster, 'app');
+    onTestFinished(() => client.close());
+    const consumer = await client.jetstream().consumers.get('S', 'C');
+    for (let count = 0; count < 50; count += 1) await consumer.next();
+    const { page } = await connected((rows) => rows.some(({ config }) => config !== null));
+
+    const deletion = { kind: 'messageDelete', stream: keyOf('S'), sequence: 40, erase: false } as const;
+    const isAllowed = (await refusalOf(page, deletion)) === 'allowed';
+    if (isAllowed) await run(page, deletion);
+    const left = isAllowed ? 49 : 50;
+    await expect.poll(() => consumer.info()).toMatchObject({ num_ack_pending: left });
+    expect(await ask('$JS.API.STREAM.INFO.S')).toMatchObject({ state: { messages: left } });
+  }, 60_000);
 });

@@ -165,6 +165,16 @@ describeLines('2.12')('%s servers without a meta group', (line) => {
     expect(await ports()).toEqual(before);
   });
 
+  it('counts what a mirror takes from a work queue in another domain', async () => {
+    await ask('$JS.edge1.API.STREAM.CREATE.FAR', { name: 'FAR', subjects: ['FAR.>'], retention: 'workqueue' });
+    await waitFor(() => ask('FAR.job', {}), { what: 'a message in the other domain' });
+    await page.watch('streams').until((rows) => rows.some(({ name }) => name === 'FAR'), 'the work queue');
+    const { state } = (await ask('$JS.edge1.API.STREAM.INFO.FAR')) as { state: { messages: number } };
+    const config = text({ name: 'NEAR', mirror: { name: 'FAR', external: { api: '$JS.edge1.API' } } });
+    const { removes } = await permitted(page, { kind: 'streamCreate', account, domain: domainName(''), config });
+    expect(removes).toEqual({ atLeast: 0, atMost: state.messages, upstreams: ['FAR'] });
+  });
+
   it('refuses writes to an object store if another domain has one with the same name, unless that one is a mirror', async () => {
     const store = objectStore('twin');
     const inDomain = (domain: string) => streamKey(domainName(domain), account, streamName(store.name));

@@ -1,5 +1,5 @@
 import type { Plan } from '../domain/actions/commands/command';
-import { consumerPlace, type ConsumerKey } from '../domain/base/ids';
+import { consumerPlace } from '../domain/base/ids';
 import type { Removal } from '../domain/base/removal';
 import { formatCount } from '../text/format';
 import { nameList } from '../text/name-list';
@@ -16,13 +16,12 @@ export function describeRemoval(t: Translate, { atLeast, atMost }: Removal): str
 }
 
 /** What a change of settings or of a consumer deletes, and why. Purges and deletions have sentences of their own. */
-export function describeSideEffect(t: Translate, { command, removes, losesAcks }: Plan): readonly string[] {
+export function describeSideEffect(t: Translate, { command, removes }: Plan): readonly string[] {
   const { kind } = command;
   if (removes === undefined) return [];
   const { upstreams } = removes;
   if (upstreams !== undefined)
     return [describeRemoval(t, removes), t('removal:upstreams', { streams: nameList(t, upstreams, maxNamesShown) })];
-  if (kind === 'messageDelete') return losesAcks && removes.atMost !== 1 ? [describeRemoval(t, removes)] : [];
   return hasSideEffect(kind) ? [describeRemoval(t, removes), t(`removal:why.${kind}`)] : [];
 }
 
@@ -39,16 +38,10 @@ const hasSideEffect = (kind: string): kind is (typeof withSideEffect)[number] =>
 
 /** For one plan, or all those of a run. */
 export function describeLostPositions(t: Translate, plans: readonly Plan[]): readonly string[] {
-  const acks = plans.flatMap(({ losesAcks = [] }) => losesAcks);
-  const positions = plans.flatMap(({ losesPositions = [] }) => losesPositions);
-  const name = (keys: readonly ConsumerKey[]) => {
-    const names = keys.map((key) => consumerPlace(key).name);
-    return { count: names.length, consumers: nameList(t, names, maxNamesShown) };
-  };
+  const names = plans.flatMap(({ losesPositions = [] }) => losesPositions).map((key) => consumerPlace(key).name);
+  if (names.length === 0) return [];
   const kind = plans[0]?.command.kind;
+  if (kind === 'consumerUpdate') return [t('removal:expires')];
   const why = kind === 'streamCancelMove' ? 'removal:skips' : 'removal:positions';
-  return [
-    ...(acks.length > 0 ? [t('effects:ackAll.body', name(acks))] : []),
-    ...(positions.length > 0 ? [kind === 'consumerUpdate' ? t('removal:expires') : t(why, name(positions))] : []),
-  ];
+  return [t(why, { count: names.length, consumers: nameList(t, names, maxNamesShown) })];
 }

@@ -4,6 +4,7 @@ import type { KeyArgs, KeyWriteArgs } from '../../domain/account/client-queries'
 import { err, ok } from '../../lib/result';
 import { keyHistory as readHistory, withKeys, type StoredKey } from '../../transport/account-keys';
 import type { PipelineDeps } from '../deps';
+import { checkAcks } from '../plan-facts';
 import type { Queried } from '../account/api-request';
 import { mirrorRefusal } from './mirror-refusal';
 import { keyRowOf } from './watched-keys';
@@ -56,6 +57,8 @@ export async function keyWrite(
   deps: PipelineDeps,
   { stream, key, write }: KeyWriteArgs,
 ): Queried<AccountQueries['keyWrite']['value']> {
+  const acks = write.kind === 'put' ? null : await checkAcks(deps, stream);
+  if (acks?.ok === false) return acks;
   const bucket = ownBucket(deps, stream, 'KV_');
   if (!bucket.ok) return bucket;
   if (!isKey(key)) return err({ kind: 'unsendable' });

@@ -6,6 +6,7 @@ import { ok } from '../../lib/result';
 import { streamInfoReply } from '../../wire/ops/stream-info';
 import { countMatching } from '../asset-preflight';
 import type { PipelineDeps } from '../deps';
+import { checkAcks } from '../plan-facts';
 import { requestStreamInfo, type Queried } from '../account/api-request';
 
 /** Asks the stream's leader how much a message would purge. */
@@ -13,6 +14,8 @@ export async function planRollup(deps: PipelineDeps, args: RollupArgs): Queried<
   const place = streamPlace(args.stream);
   const info = await requestStreamInfo(deps, place, streamInfoReply);
   if (!info.ok) return info;
+  const acks = rolledUpSubjects(args) === null ? null : await checkAcks(deps, args.stream);
+  if (acks?.ok === false) return acks;
   const { messages: of, created } = info.value.content;
   // A rollup applies to the subject after the stream's transform, which could be any.
   const isTransformed = readStreamConfig(info.value.config).config.subjectTransform !== null;

@@ -39,6 +39,8 @@ export type AccountQueryFailure =
         | AuditRefusal
         | SubjectRefusal
         | LiveSubjectRefusal
+        | 'acksOutstanding'
+        | 'acksUnread'
         | 'rollupUnconfirmed'
         | 'mirror'
         | 'objectChanged'

@@ -47,6 +47,23 @@ export function lowestVersion(servers: Iterable<Versioned>): Version | null {
   return lowest;
 }
 
+/** The versions of all servers that can hold a replica. `null` stands for an unknown one. */
+export type ServerVersions = readonly (Version | null)[];
+
+/** Includes the servers that do not respond, because they can come back. */
+export function versionsIn(
+  servers: Iterable<{ readonly version: string | null; readonly domain: string; readonly jetstream: boolean | null }>,
+  domain: string,
+): ServerVersions {
+  const holders = [...servers].filter((server) => server.domain === domain && server.jetstream !== false);
+  return holders.length === 0 ? [null] : holders.map(({ version }) => parseVersion(version ?? ''));
+}
+
+/** A guard against a fault asks this. The lowest version does not tell, because a newer one can have the fault. */
+export function mayHaveFault(versions: ServerVersions, isFaulty: (version: Version) => boolean): boolean {
+  return versions.some((version) => version === null || isFaulty(version));
+}
+
 /** Whether every responding server has at least this version. */
 export function allAtLeast(servers: Iterable<Versioned>, since: Version): boolean {
   const version = lowestVersion(servers);

@@ -1,4 +1,4 @@
-import { useState, type ReactNode } from 'react';
+import { useState } from 'react';
 import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { OpError } from '../../domain/session/access/errors';
 import type { Result } from '../../lib/result';
@@ -15,7 +15,6 @@ export interface ConfirmDialogProps {
   readonly title: string;
   /** Explains the consequences. */
   readonly body: string;
-  readonly warning?: ReactNode;
   readonly confirm: string;
   /** The name to type, if the operation purges messages. */
   readonly toType: string | null;
@@ -26,16 +25,7 @@ export interface ConfirmDialogProps {
 }
 
 /** Confirms an irreversible operation. */
-export function ConfirmDialog({
-  title,
-  body,
-  warning,
-  confirm,
-  toType,
-  question,
-  onConfirm,
-  onClose,
-}: ConfirmDialogProps) {
+export function ConfirmDialog({ title, body, confirm, toType, question, onConfirm, onClose }: ConfirmDialogProps) {
   const { t } = useTranslation();
   const typed = useTypedName(toType ?? '');
   const [busy, setBusy] = useState(false);
@@ -72,7 +62,6 @@ export function ConfirmDialog({
       <div className="flex flex-col gap-3">
         {problem !== null && <Notice tone="crit" announce title={describeQueryFailure(t, problem)} />}
         <p className="text-text-2">{body}</p>
-        {warning}
         {toType !== null && typed.field}
       </div>
     </Dialog>

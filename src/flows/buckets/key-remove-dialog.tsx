@@ -3,7 +3,6 @@ import type { StreamKey } from '../../domain/base/ids';
 import { useRunAccountQuery } from '../../state/account/use-account-query';
 import { fullName } from '../../text/name-label';
 import { useTranslation } from '../../ui/translate';
-import { AckAllNotice } from '../ack-all-notice';
 import { named, useQuestion } from '../guard/questions';
 import { ConfirmDialog } from '../account/confirm-dialog';
 
@@ -25,7 +24,6 @@ export function KeyRemoveDialog({ stream, name, kind, revision, onClose }: KeyRe
     <ConfirmDialog
       title={t(`buckets:keys.${kind}Title`, { key: fullName(name) })}
       body={t(`buckets:keys.${kind}Body`)}
-      warning={<AckAllNotice stream={stream} />}
       confirm={t(`buckets:keys.${kind}Do`)}
       toType={kind === 'purge' ? name : null}
       question={() =>

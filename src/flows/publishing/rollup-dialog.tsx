@@ -1,4 +1,4 @@
-import { isScheduledRollup, rolledUpSubjects, type RollupArgs, type RollupPlan } from '../../domain/publishing/rollup';
+import { isScheduledRollup, type RollupArgs, type RollupPlan } from '../../domain/publishing/rollup';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import { useAccountQuery } from '../../state/account/use-account-query';
@@ -11,7 +11,6 @@ import { Dialog } from '../../ui/dialog';
 import { Notice } from '../../ui/notice';
 import { Skeleton } from '../../ui/skeleton';
 import { useTranslation } from '../../ui/translate';
-import { AckAllNotice } from '../ack-all-notice';
 import { GuardedButton } from '../guard/guarded-button';
 import { useQuestion } from '../guard/questions';
 import { describeQueryFailure } from '../account/failure-text';
@@ -72,7 +71,6 @@ export function RollupDialog({ rollup, onConfirm, onClose }: RollupDialogProps) 
           </>
         )}
         {isScheduledRollup(headers) && <p>{t('client:rollup.scheduled')}</p>}
-        {rolledUpSubjects(rollup) !== null && <AckAllNotice stream={stream} />}
         {typed.field}
       </div>
     </Dialog>

@@ -63,6 +63,7 @@ export function consumerContext({ home, before }: ConsumerCase, limits: Limits, 
   const all = [...hostStreams[home].consumers, ...(before === null ? [] : [before])];
   return {
     version: known,
+    versions: [known],
     stream,
     limits,
     serverLimits: null,

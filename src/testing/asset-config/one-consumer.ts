@@ -6,6 +6,7 @@ import { streamConfig } from '../../domain/config/stream/fields';
 /** An R3 stream on 2.15.1 with no consumers and no limits. */
 export const bareContext: ConsumerContext = {
   version: parseVersion('2.15.1'),
+  versions: [parseVersion('2.15.1')],
   stream: streamConfig({ name: 'S', subjects: ['s.>'], replicas: 3 }),
   consumers: [],
   limits: null,

@@ -182,16 +182,12 @@ describe('consumers', () => {
     expect(broken(cancel, { left: range(1, 9), scene: interest })).toEqual(['verifiedAfterLoss']);
   });
 
-  it('accepts that a removal acknowledges earlier messages only if the plan names the consumer', () => {
+  it('finds a removal that acknowledges earlier messages', () => {
     const wish: Wish = { kind: 'messageDelete', sequence: 2, erase: false };
     const fates = ['outstanding', 'outstanding'] as const;
     const scene = { readers: [{ name: 'C', topic: null, ackPolicy: 'all', fates, settings: {} }] } as const;
     const story = { scene, left: [1, ...range(3, 10)], position: { ackPending: 0 } };
-    const named = { ...removes(1, 1), losesAcks: [keysOf('S', 'C').consumer] };
     expect(broken(wish, { ...story, plan: removes(1, 1) }, fates)).toEqual(['verifiedAfterLoss']);
-    expect(broken(wish, { ...story, plan: named }, fates)).toEqual([]);
-    const deleting = { ...story, scene: { ...scene, ...interest }, left: range(3, 10) };
-    expect(broken(wish, { ...deleting, plan: named }, fates)).toEqual(['tooMany']);
   });
 
   it('finds one that has forgotten an acknowledgement', () => {

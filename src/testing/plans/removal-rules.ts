@@ -1,7 +1,6 @@
 /** Which messages a server may remove by its documented rules. It shares no code with Conclave's own calculation. */
 import {
   hour,
-  keysOf,
   messageBytes,
   readerSettings,
   streamChangeOf,
@@ -47,12 +46,6 @@ function byRequest(evidence: Evidence, message: SentMessage, moment: Horizon): b
   return matches(message) && isInTime && !isKept && (message.seq ?? 0) < (wish.upTo ?? Infinity);
 }
 
-function isTakenByChange(evidence: Evidence, message: SentMessage, moment: Horizon): boolean {
-  const { wish } = evidence.case;
-  if (wish.kind !== 'streamUpdate') return byRequest(evidence, message, moment);
-  return isOverLimit(evidence, message, moment, { ...streamSettings(evidence.case), ...wish.change });
-}
-
 function isOverLimit(evidence: Evidence, message: SentMessage, moment: Horizon, config: Settings): boolean {
   const { case: scene, times } = evidence;
   const limit = (field: string) => Number(config[field] ?? Infinity);
@@ -72,19 +65,15 @@ function byConfiguration(evidence: Evidence, message: SentMessage, moment: Horiz
   return config['retention'] === 'interest' && !states.includes('needed');
 }
 
-/**
- * The later messages that take up room. An interest stream does not store a message that no consumer wants, except while
- * it has the temporary settings that the plan named.
- */
+/** The later messages that take up room. An interest stream does not keep a message that no consumer wants. */
 function newerThan(evidence: Evidence, { id }: SentMessage, moment: Horizon) {
-  const { case: scene, ledger, before, firstOfTraffic, plan, times } = evidence;
+  const { case: scene, ledger, before, firstOfTraffic } = evidence;
   const { wish, retention, readers } = scene;
   const { retention: later = retention } = streamChangeOf(wish);
   const mayStoreAll = retention !== 'interest' || later !== 'interest' || /Update|Create/.test(wish.kind);
   const isWanted = ({ topic }: SentMessage) => mayStoreAll || readers.some((one) => (one.topic ?? topic) === topic);
-  const isOnDetour = ({ sentAt }: SentMessage) => plan.detour === true && wasSent(evidence) && sentAt <= times.ended;
   const isThere = (one: SentMessage) =>
-    one.id >= firstOfTraffic ? moment === 'end' && (isWanted(one) || isOnDetour(one)) : before.ids.includes(one.id);
+    one.id >= firstOfTraffic ? moment === 'end' && isWanted(one) : before.ids.includes(one.id);
   return ledger.published.slice(id + 1).filter(isThere);
 }
 
@@ -118,10 +107,6 @@ export function stateOf(
   const isPushedOut = (later: number) => isOverLimit(evidence, ledger.published[later]!, moment, streamSettings(scene));
   const delivered = [...ledger.deliveries.get(reader.name)!.keys()];
   if (reader.ackPolicy === 'all' && delivered.some((later) => later > id && isPushedOut(later))) return 'done';
-  // So does one that the change removes, which the plan has to name.
-  const isNamed = isChanged && plan.losesAcks?.includes(keysOf(scene.name, reader.name).consumer) === true;
-  const isTaken = (later: number) => isTakenByChange(evidence, ledger.published[later]!, moment);
-  if (isNamed && delivered.some((later) => later > id && isTaken(later))) return 'done';
   // The servers remove an exhausted message at one of their own checks. Until then, a change can still be the cause.
   if (delivery.fate === 'exhausted') return moment === 'plan' && scene.retention !== 'limits' ? 'needed' : 'done';
   return delivery.fate === 'outstanding' && change['max_deliver'] !== 1 ? 'needed' : 'done';

@@ -23,8 +23,10 @@ export interface PermitContext {
   readonly preflight?: PreflightResult;
   /** What was read to count the messages that the command removes. */
   readonly stored?: ReadonlyMap<StreamKey, StoredMessages | null>;
-  /** The stream's consumers, if the command can cost them outstanding acks. */
-  readonly listedConsumers?: readonly ConsumerInterest[];
+  /** The stream's consumers, if the command can cost them outstanding acks. `null`: they could not be read. */
+  readonly listedConsumers?: readonly ConsumerInterest[] | null;
+  /** Whether a conversion that is not over involves the command's stream. */
+  readonly isConverting?: boolean;
   /** Read for a change of the replica count. */
   readonly accountLimits?: Limits;
 }

@@ -226,8 +226,6 @@ export interface Plan {
   readonly removes?: Removal;
   /** The consumers whose position the change can lose, other than those that it deletes or resets on purpose. */
   readonly losesPositions?: readonly ConsumerKey[];
-  /** The consumers whose outstanding messages a fault of the servers can acknowledge when the change removes others. */
-  readonly losesAcks?: readonly ConsumerKey[];
   /** The request to send; `null` if it cannot be built. */
   readonly request: ChangeRequest | null;
   /** The equivalent `nats` command. */

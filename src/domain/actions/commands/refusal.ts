@@ -141,6 +141,13 @@ export type RefusalReason =
   | 'resetNotAllowed'
   /** Interest retention needs every consumer to have the stream's replica count. */
   | 'consumerReplicasDiffer'
+  /** The servers would take the removal for an ack of the earlier messages; see `lost-acks.ts`. */
+  | 'acksOutstanding'
+  | 'acksUnread'
+  /** A new mirror or source can empty a replica of its upstream. */
+  | 'upstreamAtRisk'
+  /** A conversion of the stream is not over, and its other stream would not get the change. */
+  | 'converting'
   /** Just before sending, the change would remove messages, although the confirmed plan did not. */
   | 'removesMessages';
 
@@ -160,6 +167,7 @@ const transientReasons: ReadonlySet<RefusalReason> = new Set([
   'clientUnread',
   'messageUnread',
   'consumerUnread',
+  'acksUnread',
 ]);
 
 /** Whether it is worth retrying shortly. */

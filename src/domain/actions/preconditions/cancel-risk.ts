@@ -1,5 +1,5 @@
 /** What cancelling a move can lose, because older servers move a stream's consumers apart from the stream. */
-import { parseVersion } from '../../base/version';
+import { mayHaveFault, parseVersion } from '../../base/version';
 import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
 import { quorumOf } from '../../cluster/raft/quorum';
 import { allServersSupport } from '../commands/action';
@@ -27,9 +27,6 @@ function mayReturnToEmptiedReplica(model: ClusterModel, { replicas, configuredRe
  * the messages that clients pull meanwhile, and do not return to them after the move is cancelled.
  */
 function cancelMaySkipDeliveries({ servers }: ClusterModel, { replicas, configuredReplicas }: StreamModel): boolean {
-  const isFaulty = ({ server }: StreamModel['replicas'][number]) => {
-    const version = parseVersion((server && servers.get(server)?.version) ?? '');
-    return version?.major === 2 && version.minor === 11;
-  };
-  return configuredReplicas === 1 && replicas.some(isFaulty);
+  const versions = replicas.map(({ server }) => parseVersion((server && servers.get(server)?.version) ?? ''));
+  return configuredReplicas === 1 && mayHaveFault(versions, ({ major, minor }) => major === 2 && minor === 11);
 }

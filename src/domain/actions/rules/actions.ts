@@ -10,6 +10,7 @@ import type { RefusalReason } from '../commands/refusal';
 import { sameBasis } from '../preconditions/group';
 import { consumerCreate, consumerUpdate } from './consumer-config';
 import { consumerDelete, consumerPause, consumerReset, consumerUnpin } from './consumer-delivery';
+import { withConversion } from './converting';
 import { withGrantedStop } from './granted-stop';
 import { withLostAcks } from './lost-acks';
 import { withLostPositions } from './lost-positions';
@@ -63,7 +64,7 @@ const actions: Actions = {
 /** Plans a command against the current model. */
 export function planCommand(model: ClusterModel, command: Command, context: PermitContext): Plan {
   const own = withinLevel(model, planOf(model, command.kind, command, context), context);
-  const plan = [withGrantedStop, withRemoval, withLostAcks, withLostPositions].reduce(
+  const plan = [withGrantedStop, withConversion, withRemoval, withLostAcks, withLostPositions].reduce(
     (made, add) => add(made, model, context),
     own,
   );

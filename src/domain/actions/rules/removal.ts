@@ -1,13 +1,16 @@
 /** Applies the calculation in `config/removal` to every kind of command. */
 import { add } from '../../base/count';
 import { deepEqual } from '../../base/equality';
-import { consumerPlace, streamKey, streamName, streamPlace, type StreamKey } from '../../base/ids';
+import { consumerPlace, streamName, streamPlace, type StreamKey } from '../../base/ids';
 import type { Removal } from '../../base/removal';
-import { lowestVersion } from '../../base/version';
-import type { ClusterModel } from '../../cluster/model/cluster-model';
+import { versionsIn } from '../../base/version';
+import type { ClusterModel, StreamModel } from '../../cluster/model/cluster-model';
+import { upstreamOf } from '../../cluster/model/upstreams';
+import { sourcingMayDrop } from '../../config/removal/consumers';
 import { removalByPurge, removalOf, uncounted, type ContentChange } from '../../config/removal/removal';
 import { readRequestedConfig } from '../../config/schema/compare-config';
 import type { StreamConfig } from '../../config/stream/fields';
+import type { StreamSourceConfig } from '../../config/stream/source-fields';
 import { readStreamConfig } from '../../config/stream/wire';
 import { accountAndDomainOf } from '../commands/account-of';
 import type { PermitContext } from '../commands/action';
@@ -21,7 +24,16 @@ const everything: Purge = { filter: null, upToSequence: null, keep: null };
 
 export function withRemoval(plan: Plan, model: ClusterModel, context: PermitContext): Plan {
   const removes = removalIn(plan, model, context);
+  const upstreams = newUpstreams(model, plan.command, context.preflight ?? noPreflightResult);
+  const isRefused = plan.permit.kind === 'allowed' && upstreams.some((one) => mayEmptyReplica(model, one));
+  if (isRefused) return { ...plan, permit: { kind: 'refused', reason: 'upstreamAtRisk' } };
   return removes === undefined ? plan : { ...plan, removes };
+}
+
+function mayEmptyReplica({ servers }: ClusterModel, { upstream }: NewUpstream): boolean {
+  if (upstream === undefined || upstream.replicas.length < 2) return false;
+  const retention = upstream.config?.retention ?? 'interest';
+  return retention === 'interest' && sourcingMayDrop(versionsIn(servers.values(), upstream.domain));
 }
 
 function removalIn({ command, effect }: Plan, model: ClusterModel, context: PermitContext): Removal | undefined {
@@ -41,7 +53,11 @@ function removalIn({ command, effect }: Plan, model: ClusterModel, context: Perm
     if (removal === undefined) return [];
     return change.kind === 'sourcing' ? [{ ...removal, upstreams: [streamPlace(stream).name] }] : [removal];
   });
-  return removals.length === 0 ? undefined : removals.reduce(together);
+  const unseen = newUpstreams(model, command, preflight)
+    .filter(({ upstream }) => upstream === undefined)
+    .map(({ source }) => ({ ...uncounted, upstreams: [streamName(source.name)] }));
+  const all: readonly Removal[] = [...removals, ...unseen];
+  return all.length === 0 ? undefined : all.reduce(together);
 }
 
 function together(a: Removal, b: Removal): Removal {
@@ -72,33 +88,44 @@ export function contentChangesOf(
 ): readonly StreamContentChange[] {
   const stream = 'consumer' in command ? consumerPlace(command.consumer).stream : 'stream' in command && command.stream;
   const change = stream && changeOf(command, preflight, retentionOf(model, stream));
-  return [...(stream && change ? [{ stream, change }] : []), ...newUpstreams(model, command, preflight)];
+  const sourced = newUpstreams(model, command, preflight).flatMap(({ source, upstream }): StreamContentChange[] => {
+    if (upstream === undefined) return [];
+    const retention = retentionOf(model, upstream.key);
+    const versions = versionsIn(model.servers.values(), upstream.domain);
+    return [{ stream: upstream.key, change: { kind: 'sourcing', retention, source, versions } }];
+  });
+  return [...(stream && change ? [{ stream, change }] : []), ...sourced];
 }
 
 function retentionOf(model: ClusterModel, stream: StreamKey): string | null {
   return model.streams.get(stream)?.config?.retention ?? null;
 }
 
-/** An upstream in another account or domain cannot be read. */
-function newUpstreams(model: ClusterModel, command: Command, preflight: PreflightResult) {
-  const place = accountAndDomainOf(command);
-  if (preflight.kind !== 'streamAgainst' || preflight.comparison.body === null || place === null) return [];
-  const present = localSources(preflight.edit?.before);
-  const requested = localSources(readRequestedConfig(preflight.comparison.body, readStreamConfig).reading?.config);
-  const version = lowestVersion(model.servers.values());
-  const added = requested.filter((source) => !present.some((one) => deepEqual(one, source)));
-  return [...new Map(added.map((source) => [source.name, source])).values()].flatMap(
-    (source): StreamContentChange[] => {
-      const stream = streamKey(place.domain, place.account, streamName(source.name));
-      const change = { kind: 'sourcing', retention: retentionOf(model, stream), source, version } as const;
-      return model.streams.has(stream) ? [{ stream, change }] : [];
-    },
-  );
+interface NewUpstream {
+  readonly source: StreamSourceConfig;
+  /** `undefined`: it is in another account, or in a domain that the model lacks. */
+  readonly upstream: StreamModel | undefined;
 }
 
-function localSources(config: StreamConfig | undefined) {
-  const sources = config === undefined ? [] : [...(config.mirror === null ? [] : [config.mirror]), ...config.sources];
-  return sources.filter(({ external }) => external === null);
+/** Each once, without those that are known not to exist. */
+function newUpstreams(model: ClusterModel, command: Command, preflight: PreflightResult): readonly NewUpstream[] {
+  const place = accountAndDomainOf(command);
+  if (preflight.kind !== 'streamAgainst' || preflight.comparison.body === null || place === null) return [];
+  const present = sourcesOf(preflight.edit?.before);
+  const requested = sourcesOf(readRequestedConfig(preflight.comparison.body, readStreamConfig).reading?.config);
+  const added = new Map<string, NewUpstream>();
+  for (const source of requested) {
+    if (present.some((one) => deepEqual(one, source))) continue;
+    const { name } = source;
+    const external = source.external?.api ?? '';
+    const upstream = upstreamOf(model, place, external === '' ? { name } : { name, external }, new Map());
+    if (upstream !== undefined || external !== '') added.set(upstream?.key ?? name, { source, upstream });
+  }
+  return [...added.values()];
+}
+
+function sourcesOf(config: StreamConfig | undefined): readonly StreamSourceConfig[] {
+  return config === undefined ? [] : [...(config.mirror === null ? [] : [config.mirror]), ...config.sources];
 }
 
 function changeOf(command: Command, preflight: PreflightResult, retention: string | null): ContentChange | null {

@@ -75,11 +75,14 @@ function worstOf(a: SourceFacts, b: SourceFacts): SourceFacts {
   };
 }
 
+type Reader = Pick<StreamModel, 'domain' | 'account'>;
+type NamedUpstream = Pick<SourceFacts, 'name' | 'external'>;
+
 /** The stream that a link reads, in any domain or account. `undefined`: it is not in the model, or cannot be told. */
 export function upstreamOf(
   { streams }: Pick<ClusterModel, 'streams'>,
-  stream: StreamModel,
-  link: SourceFacts,
+  stream: Reader,
+  link: NamedUpstream,
   imports: AccountImports,
 ): StreamModel | undefined {
   return placesOf(stream, link, imports)
@@ -87,7 +90,7 @@ export function upstreamOf(
     .find((upstream) => upstream !== undefined);
 }
 
-function placesOf(stream: StreamModel, link: SourceFacts, imports: AccountImports): readonly StreamKey[] {
+function placesOf(stream: Reader, link: NamedUpstream, imports: AccountImports): readonly StreamKey[] {
   const name = streamName(link.name);
   if (link.external === undefined) return [streamKey(stream.domain, stream.account, name)];
   const imported = importOf(stream, link, imports);
@@ -125,8 +128,8 @@ export function intendedDomain(
 
 /** The import through which the link's requests leave its account. */
 function importOf(
-  { account }: StreamModel,
-  { name, external }: SourceFacts,
+  { account }: Reader,
+  { name, external }: NamedUpstream,
   imports: AccountImports,
 ): ServiceImport | undefined {
   if (external === undefined) return undefined;

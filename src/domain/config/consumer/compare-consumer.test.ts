@@ -11,6 +11,7 @@ import { readConsumerConfig } from './wire';
 const world = {
   version: parseVersion('2.15.1'),
   stream: streamConfig({ name: 'S', subjects: ['S.>'], replicas: 3 }),
+  versions: [],
   consumers: [],
   limits: null,
   serverLimits: null,

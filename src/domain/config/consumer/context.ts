@@ -1,5 +1,5 @@
 import type { ConsumerName } from '../../base/ids';
-import type { Version } from '../../base/version';
+import type { ServerVersions, Version } from '../../base/version';
 import type { ServerLimits } from '../../replies/jsz';
 import type { Limits } from '../stream/context';
 import type { StreamConfig } from '../stream/fields';
@@ -9,6 +9,7 @@ import type { ConsumerConfig } from './fields';
 export interface ConsumerContext {
   /** The lowest version in the cluster: see `lowestVersion`. */
   readonly version: Version | null;
+  readonly versions: ServerVersions;
   /** The stream's configuration, as reported. */
   readonly stream: StreamConfig;
   /** The stream's consumers, except the internal ones for mirrors and sources. */

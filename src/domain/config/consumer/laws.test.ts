@@ -17,7 +17,14 @@ import { validateConsumer } from './validate';
 import { consumerSettings, readConsumerConfig } from './wire';
 
 const stream = streamConfig({ name: 'S', subjects: ['s.>'], replicas: 3 });
-const world = { version: parseVersion('2.15.1'), stream, consumers: [], limits: null, serverLimits: null };
+const world = {
+  version: parseVersion('2.15.1'),
+  versions: [],
+  stream,
+  consumers: [],
+  limits: null,
+  serverLimits: null,
+};
 const any = anyConfig(consumerFields);
 const effective = (given: Partial<ConsumerConfig>, limits: Limits | null = null, of = stream) =>
   effectiveConsumer(consumerConfig(given), { version: world.version, stream: of, limits, serverLimits: null });

@@ -23,6 +23,7 @@ const stream = streamConfig({ name: 'HOME', subjects: ['HOME.>'], replicas: 3 })
 function tooNew(config: ConsumerConfig, version: string): readonly string[] {
   const context = {
     version: parseVersion(version),
+    versions: [],
     stream,
     consumers: [],
     limits: null,

@@ -21,6 +21,7 @@ function report(before: Given, after: Given, more: Partial<ConsumerContext> = {}
   const consumers = [{ name: consumerName('C'), config: effective(before) }];
   const context = {
     version: parseVersion('2.15.1'),
+    versions: [parseVersion('2.15.1')],
     stream,
     consumers,
     limits: null,
@@ -163,7 +164,7 @@ describe('changing a filter on a work queue', () => {
 describe('a new filter on a stream with Interest retention', () => {
   const rulesOn = (version: string, replicas: number, after: Given = { filterSubjects: ['s.a', 's.b'] }) =>
     report({ filterSubject: 's.a' }, after, {
-      version: parseVersion(version),
+      versions: [parseVersion(version)],
       stream: { ...stream, retention: 'interest', replicas },
     });
 

@@ -1,4 +1,5 @@
 import { deepEqual } from '../../base/equality';
+import { mayHaveFault, type Version } from '../../base/version';
 import { canonicalTime } from '../schema/canonical-time';
 import { hasFix } from '../schema/release';
 import type { ConsumerContext } from './context';
@@ -49,7 +50,7 @@ export function checkEdit(config: ConsumerConfig, context: ConsumerContext, prob
  * replicas of an interest stream then discard the consumer's new messages, although the publisher gets an ack.
  * https://github.com/nats-io/nats-server/blob/v2.10.27/server/stream.go#L5422
  */
-function followersForgetFilters({ stream, version }: ConsumerContext): boolean {
-  const isFaulty = hasFix(version, [10, 15]) && !hasFix(version, [11, 12], [12, 4]);
-  return isFaulty && stream.retention === 'interest' && stream.replicas > 1;
+function followersForgetFilters({ stream, versions }: ConsumerContext): boolean {
+  const isFaulty = (version: Version) => hasFix(version, [10, 15]) && !hasFix(version, [11, 12], [12, 4]);
+  return mayHaveFault(versions, isFaulty) && stream.retention === 'interest' && stream.replicas > 1;
 }

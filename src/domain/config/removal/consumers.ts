@@ -1,6 +1,6 @@
 /** What a change to a consumer removes from a stream with Interest or Work Queue retention. */
 import { add, compare, max, min, subtract, type Count } from '../../base/count';
-import type { Version } from '../../base/version';
+import { mayHaveFault, type ServerVersions } from '../../base/version';
 import { filtersOf, nameOfConsumer, type ConsumerConfig } from '../consumer/fields';
 import type { StreamSourceConfig } from '../stream/source-fields';
 import {
@@ -70,23 +70,26 @@ export function byCreation({ messages, consumerCount }: StoredMessages, config: 
   return consumerCount > 0 || keepsAll ? none : upTo(messages);
 }
 
-/** Another stream starts to mirror or source this one. `version`: the lowest among the servers; `null` if unknown. */
+/** Another stream starts to mirror or source this one. `versions`: those of this stream's domain. */
 export interface Sourcing {
   readonly source: StreamSourceConfig;
-  readonly version: Version | null;
+  readonly versions: ServerVersions;
 }
 
-/**
- * A mirror or a source acknowledges what it copies. Under Interest retention the stream's consumers still keep theirs,
- * except on 2.11 and 2.12, where the replica that is read can drop them.
- */
+/** On 2.11 and 2.12, the replica of an interest stream that a mirror or source reads can drop what consumers need. */
+export function sourcingMayDrop(versions: ServerVersions): boolean {
+  return mayHaveFault(versions, ({ major, minor }) => major === 2 && [11, 12].includes(minor));
+}
+
+/** A mirror or a source acknowledges what it copies. Under Interest retention the stream's consumers still keep theirs. */
 export function bySourcing(
   { messages, consumerCount }: StoredMessages,
-  { source, version }: Sourcing,
+  { source, versions }: Sourcing,
   isQueue: boolean,
 ): CountBounds {
-  const isFaulty = version === null || (version.major === 2 && [11, 12].includes(version.minor));
-  return isQueue || isFaulty || consumerCount === 0 || source.consumer !== null ? upTo(messages) : none;
+  return isQueue || sourcingMayDrop(versions) || consumerCount === 0 || source.consumer !== null
+    ? upTo(messages)
+    : none;
 }
 
 /** A changed setting of a consumer, and the most that it removes. None of them is sure to remove anything at once. */

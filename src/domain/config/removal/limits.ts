@@ -1,7 +1,7 @@
 /** What a stream's limits remove when they are changed. */
 import { approximate, compare, max, min, subtract, type Count, type Limit } from '../../base/count';
 import type { DurationMs } from '../../base/time';
-import type { Version } from '../../base/version';
+import { mayHaveFault, type ServerVersions } from '../../base/version';
 import { millisecond } from '../schema/duration';
 import { hasFix } from '../schema/release';
 import type { StreamEdit } from '../stream/diff';
@@ -59,19 +59,19 @@ function cause(field: StreamField, takesOldest: boolean, count: Cause['count']):
 }
 
 /** A stream that has kept an excess loses it when it starts to discard old messages. */
-function totalCause({ before, after, version }: StreamEdit, field: 'maxMsgs' | 'maxBytes', count: Cause['count']) {
+function totalCause({ before, after, versions }: StreamEdit, field: 'maxMsgs' | 'maxBytes', count: Cause['count']) {
   const isLowered = isTighter(before[field], after[field]);
   if (after.discard === 'old') {
     if (isLowered) return cause(field, true, count);
     return before.discard !== 'old' && isLimited(after[field]) && cause('discard', true, count);
   }
-  return isLowered && !isSettled(version) && cause(field, true, unsure(count));
+  return isLowered && !isSettled(versions) && cause(field, true, unsure(count));
 }
 
-function perSubjectCause({ before, after, version }: StreamEdit) {
+function perSubjectCause({ before, after, versions }: StreamEdit) {
   const [was, limit] = [before.maxMsgsPerSubject, after.maxMsgsPerSubject];
   const count = (stored: StoredMessages) => overPerSubject(stored, limit);
-  const isSure = isLimited(was) || isSettled(version);
+  const isSure = isLimited(was) || isSettled(versions);
   return isTighter(was, limit) && cause('maxMsgsPerSubject', false, isSure ? count : unsure(count));
 }
 
@@ -79,8 +79,8 @@ function perSubjectCause({ before, after, version }: StreamEdit) {
  * On earlier servers, it depends on the patch whether a stream that discards new messages applies a lower `max_msgs` or
  * `max_bytes`, and whether a first limit per subject applies before the next restart.
  */
-function isSettled(version: Version | null): boolean {
-  return version !== null && hasFix(version, [14, 10], [15, 3]);
+function isSettled(versions: ServerVersions): boolean {
+  return !mayHaveFault(versions, (version) => !hasFix(version, [14, 10], [15, 3]));
 }
 
 function unsure(count: Cause['count']): Cause['count'] {
@@ -91,7 +91,7 @@ function isLimited(limit: Limit): limit is Count {
   return limit !== 'unlimited' && limit > 0;
 }
 
-function isTighter(before: Limit, after: Limit): boolean {
+export function isTighter(before: Limit, after: Limit): boolean {
   return isLimited(after) && (!isLimited(before) || compare(after, before) < 0);
 }
 

@@ -39,7 +39,7 @@ describe('an edit of a stream', () => {
       kind: 'streamUpdate',
       before: streamConfig(before),
       after: streamConfig({ ...before, ...after }),
-      version: parseVersion(version),
+      versions: [parseVersion(version)],
     }) as const;
   const sequenceAt = new Map([
     [300_000, 41],
@@ -98,7 +98,7 @@ describe('an edit of a stream', () => {
 
 describe('a limit', () => {
   const removes = (before: Partial<StreamConfig>, after: Partial<StreamConfig>) =>
-    removingFields({ before: streamConfig(before), after: streamConfig(after), version: null }, null).length > 0;
+    removingFields({ before: streamConfig(before), after: streamConfig(after), versions: [null] }, null).length > 0;
 
   it.each(['maxMsgs', 'maxBytes', 'maxMsgsPerSubject'] as const)(
     'can remove messages when tightened, but not when relaxed: %s',
@@ -137,7 +137,7 @@ describe('a change to a consumer', () => {
   const creation = (config: Partial<ConsumerConfig>) =>
     ({ kind: 'consumerCreate', retention: 'interest', config: consumer('N', 0, config).config }) as const;
   const sourcing = (retention: string, version = '2.14.10') =>
-    ({ kind: 'sourcing', retention, source: source({ name: 'S' }), version: parseVersion(version) }) as const;
+    ({ kind: 'sourcing', retention, source: source({ name: 'S' }), versions: [parseVersion(version)] }) as const;
   const onSubject = (subject: string, pending: number) => consumer(subject, 0, { filterSubject: subject }, { pending });
   const apart = [onSubject('a', 20), onSubject('b', 30), onSubject('c', 50)] as const;
   const bySubject = new Map(Object.entries({ a: 20, b: 30, c: 50 }));

@@ -1,6 +1,6 @@
 import { deepEqual } from '../../base/equality';
 import type { ServerName } from '../../base/ids';
-import type { Version } from '../../base/version';
+import { versionsIn, type Version } from '../../base/version';
 import {
   blockingProblems,
   configChanges,
@@ -60,6 +60,7 @@ export function compareStreamConfig(
   const { unknown } = readStreamConfig(request);
   const context = contextOf(current, environment);
   const effective = effectiveIn(context, config);
+  const versions = versionsIn(environment.room.fit.servers.values(), environment.room.domain);
   const marks = current === null ? [] : streamChanges(current.config, effective, environment.version);
   return {
     ...reported,
@@ -75,7 +76,7 @@ export function compareStreamConfig(
       ...blockingProblems(streamFields, validateStream(config, context)),
     ],
     ...(current === null ? noChange : changed(current, { config: effective, unknown }, marks)),
-    ...(current && { edit: { before: current.config, after: effective, version: environment.version } }),
+    ...(current && { edit: { before: current.config, after: effective, versions } }),
     differing:
       current === null
         ? []

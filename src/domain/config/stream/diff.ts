@@ -1,15 +1,15 @@
-import type { Version } from '../../base/version';
+import type { ServerVersions, Version } from '../../base/version';
 import { changesBetween, type ChangeMark, type FieldChange } from '../schema/diff';
 import { supportsRelease } from '../schema/release';
 import { streamFields, type StreamConfig, type StreamField } from './fields';
 
 export type StreamChange = FieldChange<typeof streamFields, StreamField>;
 
-/** Both configurations are effective ones. `version`: the lowest among the servers; `null` if unknown. */
+/** Both configurations are effective ones. */
 export interface StreamEdit {
   readonly before: StreamConfig;
   readonly after: StreamConfig;
-  readonly version: Version | null;
+  readonly versions: ServerVersions;
 }
 
 const free: ChangeMark = { kind: 'free' };

@@ -38,6 +38,7 @@ it.each(Object.entries(consumerTemplates))(
     const stream = effectiveStream(streamConfig({ name: 'S' }), { version, find: () => null, serverLimits: null });
     const problems = validateConsumer(template.make('C'), {
       version,
+      versions: [version],
       stream,
       consumers: [],
       limits: null,

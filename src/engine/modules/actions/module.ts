@@ -1,6 +1,8 @@
 import type { Commands } from '../../../commands/create-commands';
 import type { CommandDeps } from '../../../commands/deps';
 import type { ActingTenant, ConfirmedPlan, Outcome } from '../../../domain/actions/commands/command';
+import type { StreamKey } from '../../../domain/base/ids';
+import { isOver } from '../../../domain/handovers/course';
 import type { OpError } from '../../../domain/session/access/errors';
 import { levelOf } from '../../../domain/session/access/levels';
 import { err, ok, type Result } from '../../../lib/result';
@@ -12,6 +14,7 @@ import { actorOf } from '../audit/audit';
 import { AuditModule } from '../audit/module';
 import { isLossRequested } from '../diagnosis/explaining-requests';
 import { DiagnosisModule } from '../diagnosis/module';
+import { HandoversModule } from '../handovers/module';
 import { LeadershipsModule } from '../leaderships/module';
 import { RunsModule } from '../runs/module';
 import { StreamingModule } from '../streaming/module';
@@ -144,6 +147,7 @@ export class ActionsModule implements EngineModule {
         isRequested: (...asked) => isLossRequested(modules.get(ActivityModule).activity.rows, ...asked),
       },
       failures: () => modules.get(ActivityModule).failures,
+      isConverting: (stream) => this.#isConverting(stream),
       leaderHistory: (domain) => modules.get(LeadershipsModule).rows.get(domain),
       isReadOnly: () => identity().role === 'observer',
       apiPrefix: (account, domain) => collector.apiRoute(account, domain)?.prefix ?? null,
@@ -154,6 +158,15 @@ export class ActionsModule implements EngineModule {
         return answered;
       },
     };
+  }
+
+  #isConverting(stream: StreamKey): boolean {
+    const { modules, model } = this.context;
+    const handovers = modules.get(HandoversModule).topics.handovers?.(model(), {})?.values() ?? [];
+    return [...handovers]
+      .filter((handover) => handover.kind === 'convert' && !isOver(handover))
+      .flatMap(({ legs }) => legs.flatMap(({ from, to }) => [from, to]))
+      .some((end) => end.cluster === null && end.stream === stream);
   }
 
   stop(): void {

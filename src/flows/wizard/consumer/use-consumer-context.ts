@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { streamPlace, type StreamKey } from '../../../domain/base/ids';
-import { lowestVersion } from '../../../domain/base/version';
+import { lowestVersion, versionsIn } from '../../../domain/base/version';
 import { placementContext } from '../../../domain/cluster/placement/constraints';
 import type { ConsumerContext } from '../../../domain/config/consumer/context';
 import type { ConsumerConfig } from '../../../domain/config/consumer/fields';
@@ -40,6 +40,7 @@ export function useConsumerContext(
     return {
       context: {
         version,
+        versions: versionsIn(servers.rows, domain),
         stream,
         consumers: consumers?.ok === true ? consumers.value.consumers : [],
         limits: limits?.ok === true ? limits.value : null,

@@ -58,7 +58,7 @@ export function StreamReview({
   const texts = streamFormTexts(t);
   const { edited, version } = known.context;
   const effective = (one: StreamConfig) => effectiveIn(known.context, one);
-  const edit = edited && { before: effective(edited.config), after: effective(config), version };
+  const edit = edited && { before: effective(edited.config), after: effective(config), versions: known.versions };
   const differences =
     edit === null
       ? changesBetween(streamFields, defaults(streamFields), config, () => ({ kind: 'free' }))

@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { AccountId, DomainName } from '../../../domain/base/ids';
-import { lowestVersion } from '../../../domain/base/version';
+import { lowestVersion, versionsIn, type ServerVersions } from '../../../domain/base/version';
 import type { StreamModel } from '../../../domain/cluster/model/cluster-model';
 import { placementContext } from '../../../domain/cluster/placement/constraints';
 import type { EditedStream, PlacementScope, StreamContext } from '../../../domain/config/stream/context';
@@ -21,6 +21,7 @@ const largeAccountStreams = 1_000;
 
 export interface KnownContext {
   readonly context: StreamContext;
+  readonly versions: ServerVersions;
   /** Whether all of the account's streams were read, so that a missing one does not exist. */
   readonly hasAllStreams: boolean;
   /** Where the stream is, and the streams of all domains. Omitted if there is only one domain. */
@@ -67,6 +68,7 @@ export function useStreamContext(account: AccountId, domain: DomainName, edited:
     const isRead = servers.loaded && limits !== null && (!isTenant || streams !== null);
     return {
       context,
+      versions: versionsIn(rows, domain),
       replicas: isRead ? suggestedReplicas(context, rows.filter((row) => row.domain === domain).length) : null,
       hasAllStreams: streams?.ok === true && streams.value.complete,
       gaps: [

@@ -49,6 +49,10 @@ export default {
     mirror: 'Nothing was sent: this bucket is a mirror. Make the change in its origin.',
     objectChanged: 'Nothing was sent: another client has changed this object meanwhile. Look at it, and start again.',
     replacementUnconfirmed: 'Nothing was sent: an object with this name exists, and replacing it was not confirmed.',
+    acksOutstanding:
+      'A consumer with the ack policy “all” has outstanding acks, and the servers may take this removal for an ack of all earlier messages. Wait until its acks have arrived, or upgrade to 2.14.11 or 2.15.4.',
+    acksUnread:
+      'The consumers could not be read, and the servers may take this removal for an ack of their earlier messages. Try again when all consumers respond.',
     rollupUnconfirmed:
       'Nothing was sent: this message would purge others, which was not confirmed for the stream as it is now. Publish it again.',
     wouldDisplace:

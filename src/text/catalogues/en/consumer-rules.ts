@@ -91,5 +91,5 @@ export default {
   deliverSubjectMoves: 'The server accepts this change only while the current delivery subject has no subscribers.',
   pauseNotByEdit: 'Editing does not change this. Pause or resume the consumer instead.',
   filterChangeLosesMessages:
-    'On this version of nats-server, a replicated stream with Interest retention would discard this consumer’s new messages after a change of its filter. Create a new consumer instead, or upgrade to 2.11.12 or 2.12.4.',
+    'A server’s version is unknown, or one on which a replicated stream with Interest retention discards a consumer’s new messages after a change of its filter. Create a new consumer instead, or upgrade all servers to 2.11.12 or 2.12.4.',
 } as const;

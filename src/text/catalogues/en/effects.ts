@@ -136,13 +136,6 @@ export default {
   purge_other: 'Deletes {{count}} messages out of {{of}} in the stream.',
   purgeAtMost_one: 'Deletes at most {{count}} message out of {{of}} in the stream.',
   purgeAtMost_other: 'Deletes at most {{count}} messages out of {{of}} in the stream.',
-  ackAll: {
-    title: 'Other messages may never be redelivered',
-    body_one:
-      'Consumer {{consumers}} has the ack policy “all” and outstanding acks. If one of those messages is removed, the server treats all earlier ones as acknowledged: it never delivers them again, and Interest retention deletes them. Wait for the acks, or upgrade to 2.14.11 or 2.15.4.',
-    body_other:
-      'Consumers {{consumers}} have the ack policy “all” and outstanding acks. If one of those messages is removed, the server treats all earlier ones as acknowledged: it never delivers them again, and Interest retention deletes them. Wait for the acks, or upgrade to 2.14.11 or 2.15.4.',
-  },
   purgeThen:
     'Sequence numbers are not reset. Mirrors and streams that source from this stream keep the messages they already have.',
   purgeConsumers_one: '{{count}} consumer will never receive purged messages that have not been delivered to it yet.',

@@ -106,6 +106,14 @@ export default {
   resetNotAllowed: 'The consumer’s deliver policy does not allow it to start at this sequence.',
   consumerReplicasDiffer:
     'Interest retention needs every consumer to have as many replicas as the stream. Change the replicas of its consumers first.',
+  acksOutstanding:
+    'A consumer with the ack policy “all” has outstanding acks, and the servers may take this removal for an ack of all earlier messages. Wait until its acks have arrived, or upgrade to 2.14.11 or 2.15.4.',
+  acksUnread:
+    'The consumers could not be read, and the servers may take this removal for an ack of their earlier messages. Try again when all consumers respond.',
+  upstreamAtRisk:
+    'A server may run nats-server 2.11 or 2.12, where a new mirror or source can empty a replica of an upstream with Interest retention. Give the upstream Limits retention first, or upgrade all servers to 2.14.',
+  converting:
+    'This stream is part of a conversion, which would not carry this change over. Until the conversion is finished, undone or given up, you can only raise the stream’s limits.',
   removesMessages: 'The change would now delete messages, which your review did not show. Review the action again.',
   planChanged: 'The leader, peers, consumers or configuration changed during your review. Review the action again.',
 } as const;

@@ -19,7 +19,7 @@ export default {
       'The stream does not keep acknowledged messages. The reset acknowledges all those before the new position, including any that reached the maximum number of deliveries.',
   },
   upstreams:
-    'Copying a message acknowledges it, so the servers can delete it from {{streams}}, where acknowledged messages are not kept.',
+    'Copying a message acknowledges it, so the servers can delete it from {{streams}}. Only a stream with Limits retention keeps acknowledged messages.',
   needsRight: 'This change deletes messages, so it needs the right to purge.',
   positions_one:
     'Consumer {{consumers}} can lose its position, because it is not replicated on all of the stream’s servers. It can then skip messages or deliver them again.',

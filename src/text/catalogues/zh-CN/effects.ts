@@ -102,11 +102,6 @@ export default {
   moves: '此更改会增加或移除副本。期间流保持可用。',
   purge_other: '删除 {{count}} 条消息（流中共 {{of}} 条）。',
   purgeAtMost_other: '最多删除 {{count}} 条消息（流中共 {{of}} 条）。',
-  ackAll: {
-    title: '其他消息可能不再被重新投递',
-    body_other:
-      '消费者 {{consumers}} 的确认策略为“all”，且有待确认的消息。若删除其中一条，服务器会将更早的消息全部视为已确认：不再重新投递，且“兴趣”保留策略会将其删除。请等待确认完成，或升级到 2.14.11 或 2.15.4。',
-  },
   purgeThen: '序列号不会重置。镜像以及以此流为源的流会保留已有的消息。',
   purgeConsumers_other: '被清除的消息若尚未投递，{{count}} 个消费者将永远无法收到。',
   message: '删除主题 {{subject}} 上存储于 {{time}} 的消息（{{bytes}}）。',

@@ -31,7 +31,9 @@ export function acksAllOn({ config, replicas }: ConsumerModel, { name }: Pick<Se
 
 /** An unknown version may be faulty. */
 export function mayHaveAckAllFault({ version }: Pick<ServerModel, 'version'>): boolean {
-  return version === null || ackAllVersions.some((range) => isInRange(version, range));
+  return (
+    version === null || parseVersion(version) === null || ackAllVersions.some((range) => isInRange(version, range))
+  );
 }
 
 /** The consumers that could lose redeliveries if single messages were removed now. */
