@@ -2,7 +2,7 @@ import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
 import { readStreamConfig } from '../../domain/config/stream/wire';
-import { canDisplace, roomFor, type Addition, type SubjectFill } from '../../domain/publishing/room';
+import { canDisplace, roomFor, type AddedMessage, type SubjectFill } from '../../domain/publishing/room';
 import { ok } from '../../lib/result';
 import { streamInfoReply } from '../../wire/ops/stream-info';
 import { isRefusal, requestStreamInfo, type Queried } from '../account/api-request';
@@ -22,7 +22,7 @@ const maxCountedSubjects = 32;
 export async function readRoom(
   deps: PipelineDeps,
   stream: StreamKey,
-  additions: readonly Addition[],
+  additions: readonly AddedMessage[],
   neededFrom?: Count,
 ): Queried<number> {
   const place = streamPlace(stream);

@@ -27,7 +27,7 @@ export interface SubjectFill {
 }
 
 /** A message that is to be published. `bytes`: of its headers and its body. */
-export interface Addition {
+export interface AddedMessage {
   readonly subject: string;
   readonly bytes: number;
 }
@@ -36,7 +36,11 @@ export interface Addition {
 const overhead = { least: 16, most: 34 } as const;
 
 /** `headers` must be all that are sent. */
-export function additionOf({ subject, headers, body }: Pick<Publication, 'subject' | 'headers' | 'body'>): Addition {
+export function additionOf({
+  subject,
+  headers,
+  body,
+}: Pick<Publication, 'subject' | 'headers' | 'body'>): AddedMessage {
   const lines = headers.map(([name, value]) => `${name}: ${value}\r\n`).join('');
   return { subject, bytes: body.length + (lines === '' ? 0 : utf8Bytes(`NATS/1.0\r\n${lines}\r\n`)) };
 }
@@ -51,7 +55,7 @@ export function canDisplace(config: StreamConfig): boolean {
  * How many of these messages, from the first on, can be published before one would displace a message that a consumer
  * has yet to acknowledge, which may be an earlier one of them. In doubt, this is too few rather than too many.
  */
-export function roomFor(fill: StreamFill, additions: readonly Addition[]): number {
+export function roomFor(fill: StreamFill, additions: readonly AddedMessage[]): number {
   const limits = displacingLimits(fill.config);
   const kept = keptOf(fill);
   const onSubject = new Map<string, number>();
