@@ -47,7 +47,6 @@ test(
     await chooseAction(page, 'Repair…', { timeout: 30_000 });
     const dialog = page.getByRole('dialog');
     await expect(dialog).toContainText('scales the stream to R2, and then back to R3');
-    await dialog.getByLabel('Confirmation').fill('SHORT');
     await dialog.getByRole('button', { name: 'Scale to R2' }).click();
     // The stream is scaled back although the dialog is closed.
     await page.keyboard.press('Escape');

@@ -67,7 +67,6 @@ test('a damaged leader is found, replaced, rebuilt and verified again', { tag: '
   await page.keyboard.press('Escape');
   await press('Repair…');
   await expect(dialog).toContainText('The replica on n3 is damaged');
-  await dialog.getByLabel('Confirmation').fill('ORDERS');
   await press('Scale to R2');
   // The servers choose which follower stays.
   const lastResort = dialog.getByRole('button', { name: 'Scale to R1' });
