@@ -128,7 +128,7 @@ const bearings: Readonly<Record<FindingCode, Bearing>> = {
   upstreamDoubled: 'none',
   upstreamRepeated: 'none',
   twoOrigins: 'none',
-  runStopped: 'counted',
+  runStopped: 'none',
   replicasRemoved: 'none',
   streamThreshold: 'none',
   consumerStalled: 'none',
