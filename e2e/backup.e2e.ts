@@ -46,7 +46,7 @@ test(
     await chooseAction(page, 'Back up…');
     const dialog = page.getByRole('dialog');
     // Without an account connection, the dialog shows the nats CLI commands.
-    await expect(dialog).toContainText('nats backup stream SHELF');
+    await expect(dialog).toContainText('backup stream SHELF');
     await expectCleanAtRest(page);
     await addConnection(page, 'APP', world.cluster.logins.app);
 

@@ -48,7 +48,7 @@ test(
     await field(page, 'Backoff').fill('1s, 10 seconds, 1 min');
 
     await page.keyboard.press('Enter');
-    await expect(page.getByTestId('wizard-export')).toContainText(/nats consumer add .*HOME/);
+    await expect(page.getByTestId('wizard-export')).toContainText(/consumer add .*HOME/);
     await pressEnter(page.getByRole('button', { name: 'Create worker' }));
     await expect(outcome(page)).toHaveAttribute('data-state', 'verified', { timeout: 15_000 });
     expect(await told('worker')).toMatchObject({

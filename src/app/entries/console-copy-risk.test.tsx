@@ -28,7 +28,7 @@ describe('a single move', () => {
   it('of an R1 stream before 2.15 names the risk, offers a backup and must be confirmed by name', async () => {
     await openConsole(code, clusterOf('2.11.17', 'limits'), 'streams/APP/A?action=move');
     await says('can lose all its messages if its server crashes during the move');
-    await says('nats backup stream A');
+    await says('backup stream A');
     const confirm = () => within(dialog()).getByText('Move replica off n1').closest('button')!;
     expect(confirm().getAttribute('aria-disabled')).toBe('true');
     fireEvent.change(within(dialog()).getByLabelText('Confirmation'), { target: { value: 'A' } });
@@ -38,7 +38,7 @@ describe('a single move', () => {
   it('of an interest stream on 2.15 names its temporary settings, and gives no command to run by hand', async () => {
     await openConsole(code, clusterOf('2.15.3', 'interest'), 'streams/APP/A?action=move');
     await says(withLimits);
-    expect(dialog().textContent).not.toMatch(/nats stream|EVACUATE/);
+    expect(dialog().textContent).not.toMatch(/NATS_CONTEXT|EVACUATE/);
   });
 
   it('of an interest stream that has no safe way is refused', async () => {
@@ -58,12 +58,12 @@ describe('scaling without access to the account, where the plan gives the comman
   it('gives no command that would lose messages', async () => {
     await openScaling('2.15.3');
     await says(noSafeWay);
-    expect(dialog().textContent).not.toContain('nats stream edit');
+    expect(dialog().textContent).not.toContain('stream edit');
   });
 
   it('names the risk of a crash beside the command', async () => {
     await openScaling('2.11.17');
-    for (const text of ['crashes before the new replicas are in sync', 'nats stream edit']) await says(text);
+    for (const text of ['crashes before the new replicas are in sync', 'stream edit']) await says(text);
   });
 });
 
@@ -80,7 +80,7 @@ describe('the editor, which also exports the change for other tools', () => {
     fireEvent.change(await until(() => screen.getByLabelText(/^Replicas/)), { target: { value: '3' } });
     await press('Next: Review');
     await until(() => expect(document.body.textContent).toContain(planned));
-    expect(exported()).toContain('nats stream edit');
+    expect(exported()).toContain('stream edit');
     expect(exported()).toContain(warning);
   });
 
@@ -88,7 +88,7 @@ describe('the editor, which also exports the change for other tools', () => {
     await openConsole(code, clusterOf('2.15.3', 'limits'), 'streams/APP/A/edit');
     fireEvent.change(await until(() => screen.getByLabelText(/^Replicas/)), { target: { value: '3' } });
     await press('Next: Review');
-    await until(() => expect(exported()).toContain('nats stream edit'));
+    await until(() => expect(exported()).toContain('stream edit'));
     expect(exported()).not.toContain(warning);
   });
 });

@@ -85,8 +85,10 @@ it('an audit log that is cut says so, on the page and in the name of its file', 
 
 it('a copied command runs only in the context of its cluster and account', async () => {
   await openConsole(code, withOrders(), 'streams/APP/ORDERS?action=delete');
-  const { textContent } = await until(() => screen.getByText(/nats stream rm /));
-  expect(textContent).toMatch(/^NATS_URL= NATS_CONTEXT="\$\{CTX_\w+_APP_\w+:\?[^}]+\}" nats stream rm ORDERS --force$/);
+  const { textContent } = await until(() => screen.getByText(/stream rm /));
+  expect(textContent).toMatch(
+    /^NATS_URL= NATS_CONTEXT="\$\{CTX_\w+_APP_\w+:\?[^}]+\}" nats \\\n {2}stream rm ORDERS --force$/,
+  );
 });
 
 it('the report passes nothing until the rules have run', async () => {

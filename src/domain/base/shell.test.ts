@@ -65,7 +65,7 @@ describe('a command in its context', () => {
     const command = withHereDocument(['nats', 'stream', 'add'], '{}');
     const selected = 'export NATS_CONTEXT=other NATS_URL=other; nats() { echo "[$NATS_URL] [$NATS_CONTEXT] $*"; }';
     const run = (setting: string) => sh(`${selected}\n${setting}\n(${inContext(command, target)}\n) 2>&1 || :`, shell);
-    expect(run('')).toMatch(/^.*CTX_prodC1_APP_\w+: set to your context\n$/);
+    expect(run('')).toMatch(/^.*CTX_prodC1_APP_\w+: set your context\n$/);
     expect(run(`${String(variableOf(command))}='my prod'`)).toBe('[] [my prod] stream add\n');
   });
 

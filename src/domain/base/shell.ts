@@ -104,5 +104,6 @@ export function inContext(command: string, { cluster, identity, account }: Comma
   const names = [cluster, user?.name ?? 'SYS'].map((name) => name.replace(/\W/g, '').slice(0, 16));
   const unique = fingerprint(JSON.stringify([cluster, identity, user?.id])).slice(0, 6);
   const variable = ['CTX', ...names, unique].join('_');
-  return `NATS_URL= NATS_CONTEXT="\${${variable}:?set to your context}" ${command}`;
+  // The second line stays in view, and is no command by itself.
+  return `NATS_URL= NATS_CONTEXT="\${${variable}:?set your context}" nats \\\n  ${command.slice('nats '.length)}`;
 }
