@@ -27,6 +27,7 @@ export function describeSideEffect(t: Translate, { command, removes }: Plan): re
 
 const withSideEffect = [
   'streamUpdate',
+  'streamRestore',
   'streamCancelMove',
   'consumerCreate',
   'consumerUpdate',

@@ -9,6 +9,7 @@ import {
   type ChosenFile,
 } from '../../domain/backups/backup';
 import type { FileSource } from '../../domain/base/files';
+import type { JsonObject } from '../../domain/config/schema/write';
 import { err, ok, type Result } from '../../lib/result';
 import { descriptionFamily, type BackupDescription } from '../../wire/ops/backup';
 import { backupsAmong, partsOf } from './backup-folders';
@@ -17,6 +18,10 @@ import { backupsAmong, partsOf } from './backup-folders';
 export interface BackupFile {
   readonly description: BackupDescription;
   readonly data: FileSource;
+}
+
+interface CheckedData extends ArchiveContents {
+  readonly consumerSettings: readonly JsonObject[];
 }
 
 /** Bytes per read. */
@@ -61,7 +66,7 @@ export async function checkData(
   data: FileSource,
   signal: AbortSignal,
   onProgress: (bytes: number) => void,
-): Promise<Result<ArchiveContents | null, BackupFault>> {
+): Promise<Result<CheckedData | null, BackupFault>> {
   const check = new ArchiveCheck();
   return fromDisk(async () => {
     for (let at = 0; at < data.size; at += readSize) {
@@ -69,7 +74,8 @@ export async function checkData(
       if (!check.push(new Uint8Array(await data.slice(at, at + readSize).arrayBuffer()))) break;
       onProgress(Math.min(at + readSize, data.size));
     }
-    return check.end();
+    const contents = check.end();
+    return contents.ok ? ok({ ...contents.value, consumerSettings: check.consumers }) : contents;
   });
 }
 

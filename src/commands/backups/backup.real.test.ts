@@ -17,6 +17,8 @@ import type { JobUpdate } from '../../domain/account/client-queries';
 import type { Command } from '../../domain/actions/commands/command';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { serverMs } from '../../domain/base/time';
+import { heldUntil } from '../../domain/handovers/consumers';
+import { closedSettings, provisionalSettings } from '../../domain/handovers/settings';
 import { clientPage, ended, follow, type ClientPage } from '../../testing/engine/client-page';
 import { operate } from '../../testing/engine/operate';
 import { retryingPublishOptions } from '../../testing/new-stream';
@@ -238,6 +240,83 @@ describeLines('2.12')('stream backup and restore on nats-server %s', (line) => {
     } else {
       expect(came).toMatchObject({ outcome: { kind: 'failed', code: 10062 }, left: 'nothing' });
       await expect(manager.streams.info('BESIDE')).rejects.toMatchObject({ code: '404' });
+    }
+  });
+
+  const addConsumer = (name: string, settings: object) =>
+    api(`CONSUMER.CREATE.${name}.own`, {
+      stream_name: name,
+      config: { durable_name: 'own', ack_policy: 'explicit', ...settings },
+    });
+
+  it.runIf(isNew)('gives subscribers nothing a second time through a copy under another name', async () => {
+    await api('STREAM.CREATE.EDGE', { name: 'EDGE', subjects: ['EDGE.>'] });
+    const republish = { src: 'EDGE.>', dest: 'live.>' };
+    await api('STREAM.CREATE.HUB', { name: 'HUB', sources: [{ name: 'EDGE' }], republish });
+    const manager = await outside.jetstreamManager();
+    const stored = async (name: string) => (await manager.streams.info(name)).state.messages;
+    const live = outside.subscribe('live.>');
+    await fill('EDGE', 5, 10);
+    await expect.poll(() => stored('HUB')).toBe(5);
+    const page = await client('HUB');
+    const restoreCopy = async (name: string) => {
+      const files = [fileOf(await backup(page, 'HUB'))];
+      return restore(page, files, restoreOf(await factsOf(page, files), { name, subjects: 'own' }));
+    };
+    expect(await restoreCopy('HUB_OLD')).toMatchObject({ outcome: { kind: 'verified' } });
+    await fill('EDGE', 5, 10);
+    await expect.poll(() => stored('HUB')).toBe(10);
+    const { config, state } = await manager.streams.info('HUB_OLD');
+    expect([config.sources, config.republish, state.messages]).toEqual([undefined, undefined, 5]);
+    expect(live.getReceived()).toBeLessThanOrEqual(10);
+    live.unsubscribe();
+
+    await addConsumer('HUB', { deliver_subject: 'pushed' });
+    expect(await restoreCopy('HUB_PUSH')).toMatchObject({ outcome: { kind: 'aborted', reason: 'copyWouldPush' } });
+  });
+
+  it('counts the messages that are older than max_age, and keeps them in a copy', async () => {
+    await api('STREAM.CREATE.AGED', { name: 'AGED', subjects: ['AGED.>'] });
+    await fill('AGED', 20, 10);
+    const page = await client('AGED');
+    const files = [fileOf(await backup(page, 'AGED'))];
+    await remove('AGED');
+    const read = await factsOf(page, files);
+    const facts = { ...read, config: { ...read.config, maxAge: 100_000_000, duplicateWindow: 100_000_000 } };
+    const removal = async () => (await permitted(page.page, restoreOf(facts))).removes;
+    await permitted(page.page, restoreOf(facts));
+    await expect.poll(removal).toEqual({ atLeast: 20, atMost: 20 });
+    expect(await restore(page, files, restoreOf(facts))).toMatchObject({
+      outcome: { kind: 'verified', result: { messages: 0 } },
+      found: { messages: 0, lastSeq: 20 },
+    });
+    if (!isNew) return;
+    await restore(page, files, restoreOf(facts, { name: 'AGED_COPY', subjects: 'own' }));
+    expect((await messagesOf('AGED_COPY')).all).toHaveLength(20);
+  });
+
+  it('sends nothing if a consumer has more replicas than the stream would', async () => {
+    await api('STREAM.CREATE.WIDE', { name: 'WIDE', num_replicas: 3 });
+    await addConsumer('WIDE', { num_replicas: 3 });
+    const page = await client('WIDE');
+    const files = [fileOf(await backup(page, 'WIDE'))];
+    await remove('WIDE');
+    expect(await restore(page, files, restoreOf(await factsOf(page, files), { replicas: 1 }))).toMatchObject({
+      outcome: { kind: 'aborted', reason: 'backupConsumerReplicas' },
+      left: null,
+    });
+  });
+
+  it('makes no backup of a stream that a conversion has closed, is filling, or whose consumers it holds', async () => {
+    await api('STREAM.CREATE.CLOSED', closedSettings({ name: 'CLOSED', subjects: ['closed'] }, 'token'));
+    await api('STREAM.CREATE.FILLED', provisionalSettings({ name: 'FILLED', mirror: { name: 'CLOSED' } }, 'run'));
+    await api('STREAM.CREATE.HELD', { name: 'HELD' });
+    await addConsumer('HELD', { pause_until: heldUntil });
+    const { value } = await client('HELD');
+    for (const name of ['CLOSED', 'FILLED', 'HELD']) {
+      const args = { stream: stream(name), consumers: true, check: true };
+      const { report } = await follow(value, await value('startJob', { kind: 'backup', args }), ended);
+      expect(report, name).toMatchObject({ fault: 'inHandover', content: null });
     }
   });
 

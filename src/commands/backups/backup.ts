@@ -15,6 +15,7 @@ import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import type { FileSink, SinkFault } from '../../domain/base/files';
 import { streamPlace } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
+import { isHeld } from '../../domain/handovers/consumers';
 import { err, ok, type Result } from '../../lib/result';
 import { receiveSnapshot, type SnapshotFault } from '../../transport/account-snapshot';
 import { isToken, subject as build, type Subject } from '../../transport/subject';
@@ -26,6 +27,7 @@ import { withSink } from '../account/file-sink';
 import type { JobStarter } from '../account/jobs';
 import { ownConnection } from '../account/own-connection';
 import { untilExpiry } from '../account/until-expiry';
+import { isInHandover } from './unfit-backup';
 
 /**
  * Deadline for the first response (ms). A server responds within about 10 ms, but before 2.15 it first scans all its
@@ -115,6 +117,7 @@ class Backup {
     // The end of the data can overtake the verdict on its last chunks.
     if (this.#report.bytes > maxBackupBytes) return { kind: 'tooLarge', limitBytes: maxBackupBytes };
     if (this.#sinkFault !== null) return this.#fault(this.#sinkFault);
+    if (this.#isInHandover()) return this.#fault('inHandover');
     if (!received.ok) return this.#failed(received.error);
     if (received.value === null || this.#begun === null) return this.#refusal ?? { kind: 'unreadable' };
     const contents = this.#check.end();
@@ -136,7 +139,12 @@ class Backup {
     }
     this.#begun = answer.value;
     this.#update({ stage: 'receiving', holding: answer.value.holding });
-    return true;
+    return !this.#isInHandover();
+  }
+
+  #isInHandover(): boolean {
+    if (this.#begun === null) return false;
+    return isInHandover(this.#begun.settings) || this.#check.consumers.some((settings) => isHeld({ settings }));
   }
 
   async #take(bytes: Uint8Array, sink: FileSink): Promise<boolean> {

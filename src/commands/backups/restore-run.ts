@@ -4,6 +4,7 @@ import type { RestoreCommand } from '../../domain/backups/restore-draft';
 import { restoredStream } from '../../domain/backups/restore-leftovers';
 import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { ConfirmedPlan, Outcome, Plan } from '../../domain/actions/commands/command';
+import type { RefusalReason } from '../../domain/actions/commands/refusal';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
 import { withoutPaths } from '../../domain/actions/commands/without-paths';
 import type { FileSource } from '../../domain/base/files';
@@ -23,6 +24,7 @@ import { requestStreamInfo } from '../account/api-request';
 import { checkData, openBackup, type BackupFile } from './backup-file';
 import { removeRestoreLeftovers } from './restore-leftovers';
 import { whileRestoring } from './restore-lock';
+import { restoreRefusal } from './unfit-backup';
 
 export interface RestoreRunRequest {
   readonly transport: Transport;
@@ -79,11 +81,13 @@ export class RestoreRun {
     const contents = await checkData(file.value.data, this.signal, (bytes) => this.#update({ bytes }));
     if (!contents.ok) return this.#unusable(contents.error);
     if (contents.value === null) return null;
+    const { consumerSettings } = contents.value;
     const newest = file.value.description.lastTime;
     const begun = await serverTime(this.deps);
     const command = { ...this.order.command, holding: expectedOf(file.value, contents.value), begun, newest };
     this.#update({ expected: command.holding });
-    const outcome = await this.#send({ ...this.order.plan, command }, file.value.data);
+    const refusal = () => restoreRefusal(this.deps.model(), command, consumerSettings);
+    const outcome = await this.#send({ ...this.order.plan, command }, file.value.data, refusal);
     this.#update({ outcome });
     const isBroken = outcome.kind === 'failed' || !this.#isComplete;
     if (outcome.kind !== 'verified' && this.#isAccepted && isBroken) {
@@ -96,11 +100,12 @@ export class RestoreRun {
   }
 
   /** Goes through the action pipeline: replanned, audited, sent once, verified. */
-  async #send(confirmed: ConfirmedPlan, data: FileSource): Promise<Outcome> {
+  async #send(confirmed: ConfirmedPlan, data: FileSource, refusal: () => RefusalReason | null): Promise<Outcome> {
     const isCancelled = () => this.signal.aborted && !this.#isComplete;
     return runAudited(this.deps, await planNow(this.deps, confirmed.command), (sending) => {
       const deliver = async (fresh: Plan): Promise<Outcome | null> => {
-        if (removesUnconfirmed(confirmed, fresh)) return { kind: 'aborted', reason: 'removesMessages' };
+        const reason = removesUnconfirmed(confirmed, fresh) ? 'removesMessages' : refusal();
+        if (reason !== null) return { kind: 'aborted', reason };
         sending(fresh);
         return this.#deliver(fresh, data);
       };

@@ -1,4 +1,5 @@
 import { err, ok, type Result } from '../../lib/result';
+import type { JsonObject } from '../config/schema/write';
 import {
   initialArchiveProgress,
   readArchive,
@@ -15,8 +16,10 @@ import { S2Reader } from './s2-reader';
  * whether it is complete.
  */
 export class ArchiveCheck {
+  /** The settings of the consumers so far, as far as a restore depends on them. */
+  readonly consumers: JsonObject[] = [];
   readonly #progress: ArchiveProgress = { ...initialArchiveProgress };
-  readonly #entries = new ByteFeeder(readArchive(this.#progress));
+  readonly #entries = new ByteFeeder(readArchive(this.#progress, (settings) => this.consumers.push(settings)));
   readonly #packed = new S2Reader((block) => {
     this.#unpacked += block.length;
     this.#entries.push(block);

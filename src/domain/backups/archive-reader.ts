@@ -1,4 +1,6 @@
+import { isRecord } from '../../lib/is-record';
 import { count, type Count } from '../base/count';
+import type { JsonObject } from '../config/schema/write';
 import type { ByteParser } from './byte-feeder';
 import { readTarHeader, tarBlock, tarPadding, type TarHeader } from './tar';
 
@@ -37,6 +39,13 @@ export const initialArchiveProgress: ArchiveProgress = {
   ...{ format: null, messages: 0, firstSeq: 0, lastSeq: 0, consumers: 0, ended: false },
 };
 
+/** Gets those of a consumer's settings that decide whether it can be restored. */
+type OnConsumer = (settings: JsonObject) => void;
+
+const decidingSettings = ['num_replicas', 'deliver_subject', 'pause_until'];
+/** A consumer's entry has a record for each outstanding ack. The settings in a larger one are left to the server. */
+const maxConsumerBytes = 16 * 1024 * 1024;
+
 /** Precedes the entries of a 2.15 archive (server/archive). */
 const magic = 'NATSARC1';
 /** Longer names are invalid (server/archive). */
@@ -48,11 +57,11 @@ const tarMagicAt = 257;
  * Parses a backup's decompressed data. Returns only on a fault: after a complete archive it keeps waiting, and further
  * data is a fault.
  */
-export function* readArchive(progress: ArchiveProgress): ByteParser<ArchiveFault> {
+export function* readArchive(progress: ArchiveProgress, onConsumer: OnConsumer): ByteParser<ArchiveFault> {
   const first = text(yield { kind: 'take', bytes: magic.length });
   if (first === magic) {
     progress.format = 'messages';
-    return yield* readMessages(progress);
+    return yield* readMessages(progress, onConsumer);
   }
   const rest = yield { kind: 'take', bytes: tarBlock - magic.length };
   if (text(rest.subarray(tarMagicAt - magic.length, tarMagicAt - magic.length + 5)) !== 'ustar') return 'notArchive';
@@ -60,11 +69,11 @@ export function* readArchive(progress: ArchiveProgress): ByteParser<ArchiveFault
   head.set(new TextEncoder().encode(first));
   head.set(rest, magic.length);
   progress.format = 'files';
-  return yield* readFiles(progress, readTarHeader(head));
+  return yield* readFiles(progress, readTarHeader(head), onConsumer);
 }
 
 /** Reads `state.json`, the consumers, each message, and a final all-zero entry (server/stream_backup.go, 2.15). */
-function* readMessages(progress: ArchiveProgress): ByteParser<ArchiveFault> {
+function* readMessages(progress: ArchiveProgress, onConsumer: OnConsumer): ByteParser<ArchiveFault> {
   for (;;) {
     const nameLength = approximate(yield { kind: 'varint' });
     const time = approximate(yield { kind: 'varint' });
@@ -80,7 +89,11 @@ function* readMessages(progress: ArchiveProgress): ByteParser<ArchiveFault> {
       if (progress.messages === 0) progress.firstSeq = sequence;
       progress.lastSeq = sequence;
       progress.messages += 1;
-    } else if (text(yield { kind: 'take', bytes: nameLength }).startsWith('consumers/')) progress.consumers += 1;
+    } else if (text(yield { kind: 'take', bytes: nameLength }).startsWith('consumers/')) {
+      progress.consumers += 1;
+      onConsumer(yield* readConsumer(size));
+      continue;
+    }
     yield { kind: 'skip', bytes: size };
   }
   progress.ended = true;
@@ -101,7 +114,11 @@ const errorFile = 'errors.txt';
 /** Maximum size of the extended entry that precedes a file whose name does not fit the tar header. */
 const maxExtendedRecordBytes = 64 * 1024;
 
-function* readFiles(progress: ArchiveProgress, first: TarHeader | null): ByteParser<ArchiveFault> {
+function* readFiles(
+  progress: ArchiveProgress,
+  first: TarHeader | null,
+  onConsumer: OnConsumer,
+): ByteParser<ArchiveFault> {
   let longName: string | null = null;
   let isDescribed = false;
   let head = first;
@@ -117,8 +134,11 @@ function* readFiles(progress: ArchiveProgress, first: TarHeader | null): BytePar
       longName = null;
       if (name === errorFile) return 'serverFailed';
       if (name === 'meta.inf') isDescribed = true;
-      if (consumerFile.test(name)) progress.consumers += 1;
-      yield { kind: 'skip', bytes: size };
+      if (consumerFile.test(name)) {
+        progress.consumers += 1;
+        onConsumer(yield* readConsumer(head.size));
+        yield { kind: 'skip', bytes: tarPadding(head.size) };
+      } else yield { kind: 'skip', bytes: size };
     }
     head = readTarHeader(yield { kind: 'take', bytes: tarBlock });
   }
@@ -126,6 +146,31 @@ function* readFiles(progress: ArchiveProgress, first: TarHeader | null): BytePar
   progress.ended = true;
   while ((yield { kind: 'take', bytes: tarBlock }).every((byte) => byte === 0));
   return 'damaged';
+}
+
+/** From 2.15 on, the settings are under `config`. */
+function* readConsumer(size: number): ByteParser<JsonObject> {
+  if (size > maxConsumerBytes) {
+    yield { kind: 'skip', bytes: size };
+    return {};
+  }
+  const entry = recordIn(text(yield { kind: 'take', bytes: size }));
+  const settings = isRecord(entry['config']) ? entry['config'] : entry;
+  return Object.fromEntries(
+    decidingSettings.flatMap((name) => {
+      const value = settings[name];
+      return typeof value === 'string' || typeof value === 'number' ? [[name, value] as const] : [];
+    }),
+  );
+}
+
+function recordIn(json: string): Readonly<Record<string, unknown>> {
+  try {
+    const value: unknown = JSON.parse(json);
+    return isRecord(value) ? value : {};
+  } catch {
+    return {};
+  }
 }
 
 function text(bytes: Uint8Array): string {

@@ -41,6 +41,8 @@ export type BackupFault =
   | 'gap'
   /** The transfer stopped making progress. */
   | 'stalled'
+  /** A conversion or failover has closed the stream, is filling it, or holds its consumers. */
+  | 'inHandover'
   /** Contains no backup files. */
   | 'nothing'
   /** `backup.json` is missing. */

@@ -131,7 +131,7 @@ describe('compressed data with valid checksums', () => {
   test.prop([fc.uint8Array({ maxLength: 3000 }), fc.constantFrom('', 'NATSARC1')])(
     'always either finishes parsing or waits for more input',
     (noise, begin) => {
-      const feed = new ByteFeeder(readArchive({ ...initialArchiveProgress }));
+      const feed = new ByteFeeder(readArchive({ ...initialArchiveProgress }, () => undefined));
       feed.push(joined(bytes(begin), noise));
       expect([null, 'notArchive', 'damaged', 'serverFailed']).toContain(feed.result);
     },

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { accountId, domainName } from '../base/ids';
 import { streamConfig } from '../config/stream/fields';
+import { readStreamConfig } from '../config/stream/wire';
 import type { BackupFacts } from './backup';
 import {
   checksWhileSending,
@@ -51,12 +52,21 @@ describe('the stream restored from a backup', () => {
     expect(configOf({ keepsPlacement: false })).not.toHaveProperty('placement');
   });
 
-  it("when renamed uses only its own subject or the backup's subjects, and none as a mirror", () => {
+  it("when renamed uses only its own subject or the backup's subjects", () => {
     expect(configOf({ name: 'COPY', subjects: 'own' })).toMatchObject({ name: 'COPY', subjects: ['COPY'] });
     expect(configOf({ name: 'COPY', subjects: 'kept' })).toMatchObject({ subjects: ['orders.>'] });
     expect(configOf({ subjects: 'own' })).toMatchObject({ name: 'ORDERS', subjects: ['orders.>'] });
-    const mirrored = streamConfig({ name: 'M', mirror: { name: 'ORDERS' } as never });
-    expect(configOf({ name: 'COPY', subjects: 'own' }, { ...facts, config: mirrored })).not.toHaveProperty('subjects');
+  });
+
+  it('when renamed is no mirror, has none of Conclave’s marks, and keeps max_age only with the subjects', () => {
+    const metadata = { 'conclave.failover.name': 'EAST', team: 'shop' };
+    const of = (settings: object) => ({ ...facts, ...readStreamConfig({ name: 'M', max_age: 1e12, ...settings }) });
+    const copy = configOf({ name: 'COPY' }, of({ mirror: { name: 'ORDERS' }, mirror_direct: true, metadata }));
+    expect(copy).toEqual(
+      configOf({}, of({ name: 'COPY', subjects: ['COPY'], max_age: 0, metadata: { team: 'shop' } })),
+    );
+    expect(configOf({ name: 'COPY' }, of({ subjects: ['m'] }))).toMatchObject({ subjects: ['m'], max_age: 1e12 });
+    expect(configOf({}, of({ mirror: { name: 'ORDERS' } }))).toMatchObject({ mirror: { name: 'ORDERS' } });
   });
 });
 

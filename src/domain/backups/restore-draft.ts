@@ -2,6 +2,7 @@ import type { Command } from '../actions/commands/command';
 import type { AccountId, DomainName } from '../base/ids';
 import { compareVersions, type Version } from '../base/version';
 import { jsonText } from '../config/schema/json-text';
+import type { StreamConfig } from '../config/stream/fields';
 import { readStreamConfig, streamRequest } from '../config/stream/wire';
 import type { BackupFacts } from './backup';
 
@@ -76,14 +77,21 @@ export function restoreCommand(
   place: { readonly account: AccountId; readonly domain: DomainName },
 ): Extract<Command, { kind: 'streamRestore' }> {
   const { config, unknown, state, holding } = facts;
-  const isOther = draft.name !== config.name;
   const changed = {
-    ...config,
-    name: draft.name,
+    ...(draft.name === config.name ? config : copyOf(config, draft)),
     replicas: draft.replicas,
     placement: draft.keepsPlacement ? config.placement : null,
-    subjects: isOther && draft.subjects === 'own' && config.mirror === null ? [draft.name] : config.subjects,
   };
   const text = jsonText(streamRequest(changed, unknown));
   return { ...place, kind: 'streamRestore', config: text, original: config.name, state, holding };
+}
+
+/**
+ * A stream under another name must not copy or publish what the original does, nor bear the marks that Conclave has left
+ * on the original. One that takes no messages from applications is there to be read, and keeps even the oldest.
+ */
+function copyOf(config: StreamConfig, { name, subjects }: RestoreDraft): StreamConfig {
+  const metadata = Object.fromEntries(Object.entries(config.metadata).filter(([key]) => !key.startsWith('conclave.')));
+  const copy = { ...config, name, metadata, mirror: null, mirrorDirect: false, sources: [], republish: null };
+  return subjects === 'own' || config.subjects.length === 0 ? { ...copy, subjects: [name], maxAge: 0 } : copy;
 }

@@ -117,7 +117,7 @@ function Fields({ facts, draft, onChange }: FieldsProps) {
           onValue={(value) => onChange({ replicas: Number(value) })}
         />
       </div>
-      {isOther && config.mirror === null && (
+      {isOther && config.subjects.length > 0 && (
         <RadioField
           label={t('restore:subjectsChoice')}
           configKey={streamFields.subjects.wire}

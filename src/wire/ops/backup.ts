@@ -1,6 +1,8 @@
 import type { BackupFacts } from '../../domain/backups/backup';
 import type { StreamTotals } from '../../domain/actions/commands/stream-totals';
+import { plain, type JsonObject } from '../../domain/config/schema/write';
 import { readStreamConfig } from '../../domain/config/stream/wire';
+import { objectIn } from '../../domain/handovers/settings';
 import { counter, field, fields, optional, size, text, timeOrNull, type ReplyFields } from '../decode';
 import { exact } from '../exact';
 import { apiFamily, family } from '../family';
@@ -10,13 +12,18 @@ import { writeJson } from '../write-json';
 export interface SnapshotResponse {
   /** `backup.json`, as `nats stream backup` writes it: the configuration and the state, with exact integers. */
   readonly description: string;
+  readonly settings: JsonObject;
   readonly holding: StreamTotals;
 }
 
 export const snapshotReply = apiFamily<SnapshotResponse>('STREAM.SNAPSHOT', (reply) => {
   const config = field(reply, 'config', fields);
   const state = field(reply, 'state', fields);
-  return { description: writeJson({ config, state }), holding: holdingOf(state) };
+  return {
+    description: writeJson({ config, state }),
+    settings: objectIn(plain(exact(config))),
+    holding: holdingOf(state),
+  };
 });
 
 /** The content of `backup.json`. */

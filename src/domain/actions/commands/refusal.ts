@@ -91,6 +91,12 @@ export type RefusalReason =
   | CrashRisk
   /** A server started too recently. */
   | 'serverYoung'
+  /** The restored stream would be closed or a conversion's mirror, or its consumers paused for good. */
+  | 'backupInHandover'
+  /** A consumer in the backup has a replica count of its own, which the restored stream does not allow. */
+  | 'backupConsumerReplicas'
+  /** A push consumer of the restored copy would deliver to the subscribers of the original's. */
+  | 'copyWouldPush'
   /** Another action on this cluster is not verified yet, in this tab or another one of this browser. */
   | 'anotherRunning'
   /** The user may not publish to the subject, according to the reported permissions or a violation. */

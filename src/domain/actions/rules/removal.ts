@@ -17,6 +17,7 @@ import type { PermitContext } from '../commands/action';
 import type { Command, Plan } from '../commands/command';
 import { noPreflightResult, type PreflightResult } from '../commands/preflight';
 import { cancelMayRemove } from '../preconditions/cancel-risk';
+import { expiredIn } from './stream-restore';
 
 type Purge = Pick<Extract<Command, { kind: 'streamPurge' }>, 'filter' | 'upToSequence' | 'keep'>;
 
@@ -56,7 +57,8 @@ function removalIn({ command, effect }: Plan, model: ClusterModel, context: Perm
   const unseen = newUpstreams(model, command, preflight)
     .filter(({ upstream }) => upstream === undefined)
     .map(({ source }) => ({ ...uncounted, upstreams: [streamName(source.name)] }));
-  const all: readonly Removal[] = [...removals, ...unseen];
+  const expired = command.kind === 'streamRestore' ? expiredIn(command, context.now) : undefined;
+  const all: readonly Removal[] = [...removals, ...unseen, ...(expired ? [expired] : [])];
   return all.length === 0 ? undefined : all.reduce(together);
 }
 

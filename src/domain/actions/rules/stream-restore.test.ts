@@ -115,6 +115,23 @@ describe('restoring a stream', () => {
     expect(asked('n3', '2.14.9', 1_000)).toEqual({ kind: 'allowed' });
   });
 
+  it('counts the messages that max_age removes, and is not done while the servers still hold them', () => {
+    const aged = (first: number, last: number, settings = {}) => {
+      const ago = (ms: number) => new Date(context.now - ms).toISOString();
+      const state = JSON.stringify({ first_ts: ago(first), last_ts: ago(last) });
+      const config = JSON.stringify({ name: 'N', max_age: 60e9, ...settings });
+      return planCommand(model, { ...command, config, state }, { ...context, preflight: preflight() });
+    };
+    expect(aged(59_000, 0).removes).toBeUndefined();
+    expect(aged(61_000, 59_000).removes).toEqual({ atLeast: 1, atMost: 9 });
+    expect(aged(62_000, 61_000, { allow_msg_ttl: true }).removes).toEqual({ atLeast: 0, atMost: 10 });
+    const all = aged(62_000, 61_000);
+    expect(all.removes).toEqual({ atLeast: 10, atMost: 10 });
+    expect(verdictOf(model, all, preflight(there, content)).kind).toBe('open');
+    const withOneNew = { ...content, messages: 1, lastSeq: 13 };
+    expect(verdictOf(model, all, preflight(there, withOneNew))).toMatchObject({ result: { messages: 1 } });
+  });
+
   it('keeps a sealed stream sealed', () => {
     const sealed = preflight({ problems: [{ rule: 'sealedAtCreation', field: 'sealed' }] });
     expect(plan(sealed)).toMatchObject({ permit: { kind: 'allowed' }, effect: { problems: [] } });

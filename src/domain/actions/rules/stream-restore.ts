@@ -1,8 +1,16 @@
+import { isRecord } from '../../../lib/is-record';
+import { add, approximate, compare, subtract } from '../../base/count';
+import type { Removal } from '../../base/removal';
 import { natsCommand } from '../../base/shell';
-import type { DurationMs } from '../../base/time';
+import type { DurationMs, LocalMs } from '../../base/time';
 import { isAtLeast } from '../../base/version';
 import type { ClusterModel } from '../../cluster/model/cluster-model';
-import type { ConfigComparison } from '../../config/schema/compare-config';
+import { asRemoval, between } from '../../config/removal/stored-messages';
+import { readRequestedConfig, type ConfigComparison } from '../../config/schema/compare-config';
+import { millisecond } from '../../config/schema/duration';
+import { parseJsonText } from '../../config/schema/json-text';
+import { plain } from '../../config/schema/write';
+import { readStreamConfig } from '../../config/stream/wire';
 import { cliWithFallback, type Action, type PermitContext, type Verification } from '../commands/action';
 import type { Command, Plan } from '../commands/command';
 import { nameInConfig } from '../commands/config-name';
@@ -38,16 +46,38 @@ export const streamRestore: Action<StreamRestoreCommand> = {
       ...cliOf(command, comparison),
     });
   },
-  verdict: (_model, plan, { holding }, preflight): Verification => {
+  verdict: (_model, plan, command, preflight): Verification => {
     const verdict = verifyConfig(preflight, plan.basis.asked);
     if (verdict.kind !== 'done' || preflight.kind !== 'streamAgainst') return verdict;
     const { content } = preflight;
     if (content == null) return { kind: 'open', reason: 'timeout' };
-    return containsAll(content, holding)
-      ? { kind: 'done', result: { kind: 'restored', messages: content.messages } }
-      : { kind: 'open', reason: 'holdsLess' };
+    const { holding } = command;
+    const expired = expiredIn(command, plan.madeAt);
+    const least = subtract(holding.messages, expired?.atMost ?? 0);
+    if (!containsAll(content, { ...holding, messages: least })) return { kind: 'open', reason: 'holdsLess' };
+    // Servers store the expired messages first, and remove them a moment later.
+    const withNew = add(holding.messages, subtract(content.lastSeq, holding.lastSeq));
+    if (expired && compare(content.messages, subtract(withNew, expired.atLeast)) > 0)
+      return { kind: 'open', reason: 'timeout' };
+    return { kind: 'done', result: { kind: 'restored', messages: content.messages } };
   },
 };
+
+/** Restored messages keep their times, so `max_age` removes those that have grown too old since they were stored. */
+export function expiredIn({ config, state, holding }: StreamRestoreCommand, now: LocalMs): Removal | undefined {
+  const settings = readRequestedConfig(config, readStreamConfig).reading?.config;
+  const parsed = parseJsonText(state);
+  const times = parsed.ok ? plain(parsed.value) : null;
+  if (settings === undefined || settings.maxAge === 0 || !isRecord(times)) return undefined;
+  const cutoff = now - approximate(settings.maxAge) / millisecond;
+  const isExpired = (time: unknown) => typeof time === 'string' && Date.parse(time) <= cutoff;
+  if (holding.messages === 0 || !isExpired(times['first_ts'])) return undefined;
+  const isAll = isExpired(times['last_ts']);
+  const atMost = isAll ? holding.messages : subtract(holding.messages, 1);
+  // A message with a TTL of its own may be exempt.
+  if (settings.allowMsgTtl) return asRemoval(between(0, atMost));
+  return asRemoval(between(isAll ? atMost : 1, atMost));
+}
 
 /**
  * A server deletes unassigned consumers once, 30 s after it has joined the meta group. From 2.15 on, a restore's

@@ -63,6 +63,8 @@ export default {
       'The server reported in the backup data that it could not read the stream. Check the server log, then try again with another leader.',
     gap: 'Part of the backup was lost in transit. Try again.',
     stalled: 'The server stopped sending data. Try again.',
+    inHandover:
+      'A conversion or failover has closed this stream, is filling it or has paused its consumers, so back up the stream that takes the messages once that run has ended.',
     nothing:
       'No backup was found. The nats CLI creates a folder with backup.json and either stream.arc.s2 or stream.tar.s2.',
     noDescription: 'backup.json is missing. Select it together with the data file from the same folder.',

@@ -58,6 +58,12 @@ export default {
   notFenced: 'Confirm all three checks. Conclave cannot verify them for you.',
   serverYoung:
     'A server started less than a minute ago. About 30 seconds after starting, it deletes unassigned consumers, which would include those of a running restore. Try again in a minute.',
+  backupInHandover:
+    'This backup was made while a conversion or failover held the stream, so restore one from before or after that run, or read its messages in a copy that has another name as its only subject.',
+  backupConsumerReplicas:
+    'A consumer in this backup has its own replica count, which does not fit this stream’s, so restore with the backup’s replica count or use a backup without consumers.',
+  copyWouldPush:
+    'A push consumer in this backup would deliver messages to the original’s subscribers again, so use a backup without consumers or restore into another account.',
   serverSilent: 'This server is not responding.',
   clientUnread: 'The connections of this server could not be read.',
   clientGone: 'This connection is already closed.',

@@ -8,6 +8,8 @@ export default {
   uncounted: 'Can permanently delete an unknown number of messages.',
   why: {
     streamUpdate: 'The new settings also apply to the messages that are already stored.',
+    streamRestore:
+      'They are older than the stream’s max_age, so the servers remove them as soon as they are restored. The backup file keeps them.',
     streamCancelMove:
       'Before nats-server 2.15, a stream’s consumers move apart from it, so its old replica can delete messages that they still need. Cancelling keeps that replica and discards the new one. Compare their message counts on the stream’s page first.',
     consumerCreate:

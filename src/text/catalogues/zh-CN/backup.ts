@@ -53,6 +53,7 @@ export default {
     serverFailed: '服务器在备份数据中报告无法读取此流。请查看服务器日志，然后更换领导者重试。',
     gap: '部分备份数据在传输中丢失，请重试。',
     stalled: '服务器已停止发送数据，请重试。',
+    inHandover: '转换或故障转移已关闭此流、正在向其复制消息或已暂停其消费者，请在该次运行结束后备份接收消息的流。',
     nothing: '未找到备份。nats CLI 创建的文件夹包含 backup.json，以及 stream.arc.s2 或 stream.tar.s2。',
     noDescription: '缺少 backup.json。请将它与同一文件夹中的数据文件一起选择。',
     notDescription: 'backup.json 描述的不是流，或已被修改。请使用备份中的原始文件。',
