@@ -81,7 +81,12 @@ export async function untilJudged(holder: SessionHolder, { signal, terminal }: T
   }
 }
 
-function slowLook({ key, bytesPerMinute }: ApiEcho): string {
+function slowLook({ key, bytesPerMinute, isPaused }: ApiEcho): string {
+  if (isPaused)
+    return (
+      `The stream ${streamPlace(key).name} stores every API response, and it or its account is nearly full, so Conclave ` +
+      'does not read the consumers. Narrow its subjects, or use a system user or --monitor.'
+    );
   return (
     `The stream ${streamPlace(key).name} stores every API response. To add at most ${formatBytes(bytesPerMinute)} a minute ` +
     'to it, Conclave may take minutes to read the consumers. Narrow its subjects, use a system user or --monitor, or ' +

@@ -12,10 +12,11 @@ export function PeriodChip({
   of,
 }: {
   readonly cluster: Pick<ClusterModel, 'link' | 'periods'> | null;
-  readonly of: keyof PollPeriods;
+  readonly of: Exclude<keyof PollPeriods, 'isPaused'>;
 }) {
   const { t } = useTranslation();
-  if (cluster?.link !== 'live' || cluster.periods[of] <= 2 * shortestPeriods[of]) return null;
+  if (cluster?.link !== 'live' || cluster.periods.isPaused) return null;
+  if (cluster.periods[of] <= 2 * shortestPeriods[of]) return null;
   return (
     <Tooltip text={t('model:period.why')}>
       <span data-testid="poll-period" data-period={cluster.periods[of]} className="inline-flex">

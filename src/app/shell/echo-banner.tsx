@@ -1,3 +1,4 @@
+import { useParams } from '@tanstack/react-router';
 import { useState } from 'react';
 import { streamPlace } from '../../domain/base/ids';
 import { raisedEchoLimit } from '../../domain/cluster/model/api-echo';
@@ -6,6 +7,7 @@ import { useEngine } from '../../state/engine/engine-context';
 import { useRows } from '../../state/engine/use-topic';
 import { useMay } from '../../state/sign-in/use-person';
 import { formatBytes, formatDuration } from '../../text/format';
+import { literal } from '../../text/literal';
 import { Button } from '../../ui/button';
 import { useTranslation } from '../../ui/translate';
 import { Banner } from './banner';
@@ -16,13 +18,34 @@ export function EchoBanner({ controls }: { readonly controls: boolean }) {
   const engine = useEngine();
   const cluster = useCluster();
   const [mayWatch, mayRaise] = [useMay('watch:apiEchoes'), useMay('raiseEchoLimit')];
-  const [echo] = useRows('apiEchoes', mayWatch && cluster?.summary.listing ? {} : null).rows;
+  const { account }: Readonly<Record<string, string | undefined>> = useParams({ strict: false });
+  const isListed = cluster?.summary.listing !== undefined;
+  const { rows } = useRows('apiEchoes', mayWatch && (isListed || account !== undefined) ? {} : null);
+  // With another source, only the pages of that account ask its API.
+  const echo = rows.find((one) => isListed || (one.isPaused && one.account === account));
   const [hasFailed, setFailed] = useState(false);
   if (cluster?.link !== 'live' || echo === undefined) return null;
   const isRaised = echo.raisedUntil !== null;
-  if (!echo.slowsPolls && !isRaised) return null;
+  if (!echo.slowsPolls && !isRaised && !echo.isPaused) return null;
   const { bytesPerMinute, duration } = raisedEchoLimit;
-  const toggle = () => void engine.request('raiseEchoLimit', !isRaised).then(({ ok }) => setFailed(!ok));
+  const raise = (isWanted: boolean) => void engine.request('raiseEchoLimit', isWanted).then(({ ok }) => setFailed(!ok));
+  const stream = streamPlace(echo.key).name;
+  const failure = hasFailed && <p role="alert">{t('shell:banner.echo.failed')}</p>;
+  if (echo.isPaused) {
+    const name = cluster.accounts.find(({ id }) => id === echo.account)?.name ?? echo.account;
+    return (
+      <Banner
+        tone="unknown"
+        title={t('shell:banner.echo.paused', { account: literal(name) })}
+        body={t('shell:banner.echo.pausedBody', { stream })}
+        action={
+          controls && mayRaise ? <Button onClick={() => raise(true)}>{t('shell:banner.echo.check')}</Button> : null
+        }
+      >
+        {failure}
+      </Banner>
+    );
+  }
   const label = isRaised
     ? t('shell:banner.echo.restore')
     : t('shell:banner.echo.raise', { perMinute: formatBytes(bytesPerMinute), duration: formatDuration(duration) });
@@ -33,12 +56,12 @@ export function EchoBanner({ controls }: { readonly controls: boolean }) {
       tone="unknown"
       title={t('shell:banner.echo.title', { streams: formatDuration(streams), consumers: formatDuration(consumers) })}
       body={t('shell:banner.echo.body', {
-        stream: streamPlace(echo.key).name,
+        stream,
         perMinute: formatBytes(echo.bytesPerMinute),
       })}
-      action={isOffered ? <Button onClick={toggle}>{label}</Button> : null}
+      action={isOffered ? <Button onClick={() => raise(!isRaised)}>{label}</Button> : null}
     >
-      {hasFailed && <p role="alert">{t('shell:banner.echo.failed')}</p>}
+      {failure}
     </Banner>
   );
 }

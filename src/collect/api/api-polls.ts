@@ -66,7 +66,8 @@ export class ApiPolls implements StreamSource {
   observe(observation: Observation): void {
     if (observation.kind !== 'advisory' || !('stream' in observation.advisory)) return;
     const { stream, consumer } = observation.advisory;
-    if (this.#changed.size <= maxSingleReads && this.#changed.get(stream) !== 'stream')
+    const isNoted = this.#changed.size <= maxSingleReads || this.#echo.isStoring(stream);
+    if (isNoted && this.#changed.get(stream) !== 'stream')
       this.#changed.set(stream, consumer === null ? 'stream' : 'consumers');
   }
 
@@ -130,8 +131,11 @@ export class ApiPolls implements StreamSource {
 
   /** A stream for which the echo leaves no room stays noted. */
   async #readChanged(shown: readonly StreamName[]): Promise<void> {
-    if (this.#changed.size > maxSingleReads) return;
-    const changed = [...this.#changed].filter(([name, what]) => what !== 'stream' || this.#echo.mayReadChanged(name));
+    const isBurst = this.#changed.size > maxSingleReads;
+    const changed = [...this.#changed].filter(
+      ([name, what]) =>
+        this.#echo.isStoring(name) || (!isBurst && (what !== 'stream' || this.#echo.mayRead(name, 'stream'))),
+    );
     for (const [name] of changed) this.#changed.delete(name);
     const hasList = (name: StreamName) => shown.includes(name) && !this.#isCrowded(name) && !this.#echo.isStored;
     await Promise.all([

@@ -1,15 +1,12 @@
 import type { Clock } from '../../domain/base/clock';
 import type { AccountId } from '../../domain/base/ids';
 import type { LocalMs } from '../../domain/base/time';
-import { raisedEchoLimit, storesEcho } from '../../domain/cluster/model/api-echo';
+import { envelopeBytes, raisedEchoLimit, storesEcho } from '../../domain/cluster/model/api-echo';
 import type { Observation, PollPeriods } from '../../domain/replies/observation';
 import { defaultPollLimits, type PollLimits } from '../../domain/session/installation/poll-limits';
 import type { AnsweredRequest, Transport } from '../../transport/transport';
 import type { ApiTraffic } from './api-cost';
 import { EchoLedger, type EchoRead } from './echo-ledger';
-
-/** The advisory's other fields, with a client of an operator-mode account, and the stream's record around it. */
-const envelopeBytes = 700;
 
 /** For reads that are still to be sent. A reply is embedded as a JSON string, with each quote escaped. */
 export function expectedEcho({ requests, bytes }: ApiTraffic): number {
@@ -22,8 +19,16 @@ function escapedLength(json: Uint8Array): number {
   return json.reduce((length, byte) => length + (byte === quote || byte === backslash ? 2 : 1), 0);
 }
 
-/** These have no echo: the requests of the system account, and reads of stored messages. */
-const withoutEcho = /^\$SYS\.|\.(DIRECT|STREAM\.MSG)\.GET\./;
+/** These have no echo: the requests of the system account, and direct reads of stored messages. */
+const withoutEcho = /^\$SYS\.|\.DIRECT\.GET\./;
+
+/**
+ * The leader's reply with a stored message has none either, but its refusal has, such as "no message found".
+ * https://github.com/nats-io/nats-server/blob/v2.15.4/server/jetstream_api.go#L4032
+ */
+function isStoredMessage(subject: string, reply: Uint8Array): boolean {
+  return subject.includes('.STREAM.MSG.GET.') && !new TextDecoder().decode(reply.subarray(0, 100)).includes('"error":');
+}
 
 export interface EchoGuardDeps {
   readonly clock: Clock;
@@ -55,19 +60,22 @@ export class EchoGuard {
 
   setRaised(isRaised: boolean): void {
     this.#raisedAt = isRaised ? this.deps.clock.now() : null;
+    if (isRaised) for (const ledger of this.#ledgers.values()) ledger.checkForRoom();
   }
 
-  /** Sets the accounts that have such a stream. */
-  setStoring(accounts: ReadonlySet<AccountId>): void {
-    this.#storing = accounts;
+  /** Sets the accounts that have such a stream, each with its {@link EchoLedger.ceiling}. */
+  setStoring(ceilings: ReadonlyMap<AccountId, number | null>): void {
+    this.#storing = new Set(ceilings.keys());
+    for (const [account, ceiling] of ceilings) this.#ledgerOf(account).ceiling = ceiling;
   }
 
   /** The reads that follow a list begin before there is a model of it. */
   observe(observation: Observation): void {
     const { tenant } = this.deps;
-    if (tenant === undefined || observation.kind !== 'api' || observation.what !== 'streams') return;
+    if (tenant === undefined || this.isStored(tenant)) return;
+    if (observation.kind !== 'api' || observation.what !== 'streams') return;
     for (const item of observation.items.values())
-      if (item.kind === 'reported' && storesEcho(item.detail.config)) this.#storing = new Set([tenant]);
+      if (item.kind === 'reported' && storesEcho(item.detail.config)) this.setStoring(new Map([[tenant, null]]));
   }
 
   /** Enters all API requests on a connection, those of actions too. `own`: the account that it belongs to. */
@@ -77,12 +85,17 @@ export class EchoGuard {
       const account = own ?? this.#importing(request);
       if (account === undefined) return;
       const around = envelopeBytes + escapedLength(request.body);
-      for (const { payload } of request.replies) this.#ledgerOf(account).charge(around + escapedLength(payload));
+      for (const { payload } of request.replies)
+        if (!isStoredMessage(request.subject, payload)) this.#ledgerOf(account).charge(around + escapedLength(payload));
     });
   }
 
   isStored(account: AccountId): boolean {
     return this.#storing.has(account);
+  }
+
+  isPaused(account: AccountId): boolean {
+    return this.isStored(account) && this.#ledgerOf(account).isPaused;
   }
 
   /** See {@link EchoLedger.admit}. Always, in an account without such a stream. */
@@ -102,7 +115,9 @@ export class EchoGuard {
 
   /** `null`: nothing holds the polls back. */
   periodsOf(account: AccountId, list: ApiTraffic, sweep: ApiTraffic): PollPeriods | null {
-    return this.isStored(account) ? this.#ledgerOf(account).periods(expectedEcho(list), expectedEcho(sweep)) : null;
+    if (!this.isStored(account)) return null;
+    const periods = this.#ledgerOf(account).periods(expectedEcho(list), expectedEcho(sweep));
+    return this.isPaused(account) ? { ...periods, isPaused: true } : periods;
   }
 
   #importing({ subject }: AnsweredRequest): AccountId | undefined {

@@ -59,3 +59,24 @@ it('makes the polls wait for what an action has added', () => {
   now = 61_000;
   expect(ledger.admit(read)).toBe(true);
 });
+
+it('stays below its ceiling, keeps the last room for a list, and reads once more when it is asked to check', () => {
+  let now = 0;
+  const ledger = new EchoLedger({ now: () => localMs(now) }, () => limit);
+  ledger.ceiling = 100 * kib;
+  const sentInAnHour = () => {
+    const sent: string[] = [];
+    for (const end = now + 3_600_000; now < end; now += 5000)
+      for (const kind of ['list', 'sweep', 'shown', 'limits'] as const) {
+        if (!ledger.admit({ kind, bytes: 5 * kib })) continue;
+        ledger.charge(5 * kib);
+        sent.push(kind);
+      }
+    return sent;
+  };
+  expect(sentInAnHour().at(-1)).toBe('list');
+  expect(ledger.total).toBeLessThan(100 * kib);
+  expect(ledger.isPaused).toBe(true);
+  ledger.checkForRoom();
+  expect(sentInAnHour()).toEqual(['list', 'limits']);
+});

@@ -25,6 +25,8 @@ const pacedShares = { list: 0.4, shown: 0.2 } as const;
 const sweepShare = { least: 0.35, most: 0.75, onAverage: 0.3 } as const;
 /** A read keeps its place in the queue, and an admitted one its credit, for this long without asking again. */
 const patience: DurationMs = 12_000;
+/** With less room than the read of a page takes, the small reads pause too. */
+const leastRoom = 8192;
 
 interface Entry {
   readonly at: number;
@@ -45,11 +47,24 @@ export class EchoLedger {
   readonly #waiting = new Map<string, EchoRead & { readonly askedAt: number }>();
   /** Of all replies so far. */
   total = 0;
+  /** The total at which the echo could displace a message or fill the account. `null`: it is not known yet. */
+  ceiling: number | null = Infinity;
+  /** May each be read once without room, to learn whether there is some again. */
+  readonly #exempt = new Set<EchoKind>();
 
   constructor(
     private readonly clock: Pick<Clock, 'now'>,
     private readonly bytesPerMinute: () => number,
   ) {}
+
+  /** There is no room even for a list, which would show how much there is now. */
+  get isPaused(): boolean {
+    return this.ceiling !== null && !this.#hasRoom({ kind: 'list', bytes: this.#listBytes });
+  }
+
+  checkForRoom(): void {
+    if (this.isPaused) this.#exempt.add('list').add('limits');
+  }
 
   /** Enters a reply, whoever has asked for it. */
   charge(bytes: number): void {
@@ -62,6 +77,7 @@ export class EchoLedger {
 
   /** Whether the read may be sent now. If not, it keeps its turn for as long as it asks every few seconds. */
   admit(read: EchoRead): boolean {
+    if (!this.#exempt.has(read.kind) && !this.#hasRoom(read)) return false;
     const at = this.clock.now();
     const [id, entries] = [`${read.kind} ${read.key ?? ''}`, this.#current(at)];
     for (const [other, { askedAt }] of this.#waiting)
@@ -76,6 +92,7 @@ export class EchoLedger {
     const taken = sum(entries) + sum([...ahead.values()].filter((one) => this.#isDue(one, entries, at)));
     if (taken > 0 && taken + read.bytes > this.#usable) return false;
     this.#waiting.delete(id);
+    this.#exempt.delete(read.kind);
     this.#entries = [...entries, { at, bytes: read.bytes, kind: read.kind }];
     this.#prepaid = { at, bytes: this.#credit(at) + read.bytes };
     this.pace(read);
@@ -93,6 +110,17 @@ export class EchoLedger {
     const period = (bytes: number, share: number) => paidIn(bytes, share) + Math.min(minute, paidIn(bytes, 0.25));
     const streams = period(list, pacedShares.list);
     return { streams, consumers: Math.max(streams, period(sweep, sweepShare.onAverage)) };
+  }
+
+  get #listBytes(): number {
+    return this.#latest.get('list')?.bytes ?? 0;
+  }
+
+  /** A list does not count its own echo yet, and the other reads leave room for the next one. */
+  #hasRoom({ kind, bytes }: EchoRead): boolean {
+    const lists = kind === 'list' ? 1 : 2;
+    const needed = this.#credit(this.clock.now()) + Math.max(leastRoom, bytes + lists * this.#listBytes);
+    return this.ceiling !== null && this.total + needed < this.ceiling;
   }
 
   get #usable(): number {
@@ -113,7 +141,7 @@ export class EchoLedger {
   #isDue({ kind, bytes }: EchoRead, entries: readonly Entry[], now: number): boolean {
     if (kind === 'limits') return true;
     if (kind === 'sweep') {
-      const ofList = (this.#latest.get('list')?.bytes ?? 0) / this.#usable;
+      const ofList = this.#listBytes / this.#usable;
       const share = Math.min(Math.max(ofList, sweepShare.least), sweepShare.most);
       const own = sum(entries.filter((entry) => entry.kind === kind));
       return own === 0 || own + bytes <= share * this.#usable;

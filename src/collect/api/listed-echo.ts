@@ -31,7 +31,8 @@ export class ListedEcho {
 
   /** A failure is tried again as usual, or one hiccup would look like an outage of minutes. */
   mayList(): boolean {
-    return this.#isRetryDue || this.guard.admit(this.account, { kind: 'list', bytes: expectedEcho(this.#list) });
+    if (this.#isRetryDue && !this.guard.isPaused(this.account)) return true;
+    return this.guard.admit(this.account, { kind: 'list', bytes: expectedEcho(this.#list) });
   }
 
   listed(list: ApiTraffic, hasFailed: boolean): void {
@@ -49,8 +50,8 @@ export class ListedEcho {
   }
 
   /** A change of the storing stream itself is read at once, because it may be the remedy. */
-  mayReadChanged(name: StreamName): boolean {
-    return storesEcho(this.facts()?.streams.get(name)?.report?.detail.config ?? null) || this.mayRead(name, 'stream');
+  isStoring(name: StreamName): boolean {
+    return storesEcho(this.facts()?.streams.get(name)?.report?.detail.config ?? null);
   }
 
   mayRead(name: StreamName, what: 'stream' | 'consumers' | 'both'): boolean {

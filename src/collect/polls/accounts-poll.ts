@@ -88,6 +88,10 @@ export class AccountsPoll {
 
   constructor(private readonly deps: AccountsPollDeps) {}
 
+  get latest(): AccountList | null {
+    return this.#latest;
+  }
+
   /** For the rules, which repeat it without end. */
   async survey(): Promise<Result<AccountList, PollFailure>> {
     const now = this.deps.clock.now();

@@ -43,6 +43,7 @@ export function createTiers(facts: TierFacts, run: Readonly<Record<Tier, () => P
 export function periodsOf({ placement, configuration }: Tiers, least: PollPeriods): PollPeriods {
   const longer = (wanted: DurationMs, { affordable }: Cadence) => Math.ceil(Math.max(wanted, affordable) / 5000) * 5000;
   return {
+    ...least,
     streams: longer(Math.max(least.streams, periods.placement), placement),
     consumers: longer(
       Math.max(least.consumers, backgroundPeriod(configuration.cost, periods.configuration)),

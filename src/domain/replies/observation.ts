@@ -93,6 +93,8 @@ export type AccountAccess = 'prefix' | 'connection' | 'none' | 'unknown';
 export interface PollPeriods {
   readonly streams: DurationMs;
   readonly consumers: DurationMs;
+  /** Neither is polled at present, because a stream that stores the replies has no room for them. */
+  readonly isPaused?: true;
 }
 
 /** Those of a cluster that is well within the budget. */

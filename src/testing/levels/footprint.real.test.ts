@@ -9,18 +9,18 @@ import { clientOf } from '../recipes/client';
 import { bareServers } from '../recipes/servers';
 import { served, type Served } from './served';
 
-const accountsWith = (subscriptions: number) => `accounts {
+const accountsWith = (subscriptions: number, jetstream = 'enabled') => `accounts {
   "$SYS" { users: [ { user: admin, password: p } ], limits: { max_subscriptions: ${subscriptions} }
     imports: [ { service: { account: A, subject: "$JS.API.>" }, to: "A.$JS.API.>" } ] }
-  A { jetstream: enabled, limits: { max_subscriptions: ${subscriptions} }
+  A { jetstream: ${jetstream}, limits: { max_subscriptions: ${subscriptions} }
     exports: [ { service: "$JS.API.>", response_type: stream } ]
     users: [ { user: a, password: p }, { user: narrow, password: p, permissions: { subscribe: "_INBOX.*" } } ] }
 }`;
 
 /** A server whose account has streams with three consumers each. */
-async function start(line: Line, { subscriptions = -1, streams = 30 }) {
+async function start(line: Line, { subscriptions = -1, streams = 30, jetstream = 'enabled' }) {
   const [server] = await bareServers(line, 1);
-  await server.start(server.config(accountsWith(subscriptions)));
+  await server.start(server.config(accountsWith(subscriptions, jetstream)));
   const client = await clientOf(server, { user: 'a', pass: 'p' });
   const api = async (what: string, body: object) =>
     expect(await client(`$JS.API.${what}`, body)).toHaveProperty('config');
@@ -31,10 +31,10 @@ async function start(line: Line, { subscriptions = -1, streams = 30 }) {
   }
   const open = (user: string) =>
     served({ server: `127.0.0.1:${server.place.ports.client}` }, { NATS_USER: user, NATS_PASSWORD: 'p' });
-  const keep = (verb: string, subject: string) =>
-    api(`STREAM.${verb}.EVENTS`, { name: 'EVENTS', subjects: [subject], storage: 'memory' });
+  const keep = (verb: string, subject: string, limits = {}) =>
+    api(`STREAM.${verb}.EVENTS`, { name: 'EVENTS', subjects: [subject], storage: 'memory', ...limits });
   const stored = async () => ((await client('$JS.API.STREAM.INFO.EVENTS')) as { state: { bytes: number } }).state.bytes;
-  return { open, keep, stored };
+  return { open, keep, stored, client };
 }
 
 const modulesOf = ({ holder }: Served) => holder.session!.modules!;
@@ -43,6 +43,13 @@ const findingsOf = (one: Served) =>
     .get(DiagnosisModule)
     .findings.map(({ code }) => code);
 const echoesOf = (one: Served) => [...modulesOf(one).get(EchoModule).rows.values()];
+const isPaused = (one: Served) => one.model().periods.isPaused === true;
+
+async function raiseLimit(one: Served) {
+  const { signal } = new AbortController();
+  const call = { signal, sent: () => undefined, page: { closed: signal, service: null } };
+  await modulesOf(one).get(EchoModule).operations.raiseEchoLimit!(true, call);
+}
 const limits = size === 'verify' ? { tight: [1, 2, 10, 14], roomy: [15, 20, 26] } : { tight: [2], roomy: [15] };
 const soon = { timeout: 20_000 };
 
@@ -87,11 +94,32 @@ describeLines('2.10', '2.12')('Conclave’s own footprint on %s', (line) => {
     expect(one.model().periods.streams).toBeGreaterThan(60_000);
 
     await one.run({ kind: 'streamDelete', stream: one.stream('S29')!.key });
-    const { signal } = new AbortController();
-    const call = { signal, sent: () => undefined, page: { closed: signal, service: null } };
-    await modulesOf(one).get(EchoModule).operations.raiseEchoLimit!(true, call);
+    await raiseLimit(one);
     await expect.poll(() => one.model().consumers.size, soon).toBe(87);
     expect(one.codes()).toEqual([]);
+  });
+
+  it('pauses before it displaces a stored advisory, and goes on once the stream has room', async () => {
+    const { open, keep, client } = await start(line, { streams: 10 });
+    await keep('CREATE', '$JS.EVENT.ADVISORY.>', { max_bytes: 64 * 1024 });
+    await client('$JS.EVENT.ADVISORY.CONSUMER.MSG_TERMINATED.S0.A', { stream_seq: 1 });
+    // Unlike `STREAM.INFO`, this causes no advisory as long as it finds the message.
+    const oldest = () => client('$JS.API.STREAM.MSG.GET.EVENTS', { seq: 1 }) as Promise<object>;
+    const one = await open('a');
+    await raiseLimit(one);
+    await expect.poll(async () => isPaused(one) || 'error' in (await oldest()), { timeout: 40_000 }).toBe(true);
+    expect(await oldest()).toHaveProperty('message');
+
+    await keep('UPDATE', '$JS.EVENT.ADVISORY.>', { max_bytes: 16 * 1024 * 1024 });
+    await expect.poll(() => isPaused(one), soon).toBe(false);
+  });
+
+  it('pauses before it fills the account', async () => {
+    const { open, keep, client } = await start(line, { streams: 1, jetstream: '{ max_memory: 1MB }' });
+    await keep('CREATE', '$JS.EVENT.ADVISORY.>');
+    expect(await client('S0', { filler: 'x'.repeat(950_000) })).toMatchObject({ seq: 1 });
+    const one = await open('a');
+    await expect.poll(() => isPaused(one), soon).toBe(true);
   });
 
   it('notices such a stream when it is created and when it is narrowed, also as a system user', async () => {

@@ -133,6 +133,8 @@ function specialEvidence({ code, values }: Pick<Finding, 'code' | 'values'>): Me
   if (code === 'upstreamMissing' && 'domain' in values) return 'findings-work:upstreamMissing.elsewhere';
   if (code === 'upstreamDropsSoon' && !('left' in values)) return 'findings-work:upstreamDropsSoon.overdue';
   if (code === 'replicasRemoved' && !('client' in values)) return 'findings-work:replicasRemoved.polled';
+  if ((code === 'pollsSlowed' || code === 'pollsStored') && !('perMinute' in values))
+    return 'findings-conclave:pollsStored.paused';
   return null;
 }
 

@@ -7,7 +7,7 @@ import { RepeatedReads } from './repeated-reads';
 it('holds back only what a page repeats in such an account, and not past an action', async () => {
   const clock = fakeClock();
   const echo = new EchoGuard({ clock, tenant: undefined, prefixOf: () => null });
-  echo.setStoring(new Set([accountId('APP')]));
+  echo.setStoring(new Map([[accountId('APP'), Infinity]]));
   const repeats = new RepeatedReads(echo, clock);
   const done: string[] = [];
   const run = (name: string, op: string, args: object, isRepeat = true) => {

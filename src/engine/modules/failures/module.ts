@@ -65,6 +65,8 @@ export class FailuresModule implements EngineModule {
       ...context,
       isHeard: (account, since) => clients.hasFailuresSince(account, since),
       read: async (stream, range) => {
+        // A read ends with "no message found", which the servers publish as an API advisory.
+        if (context.collector.echo.isPaused(stream.account)) return null;
         const read = await (await this.#openDesk())?.readAdvisories(stream, range);
         return read?.ok ? read.value : null;
       },

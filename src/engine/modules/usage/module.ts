@@ -42,6 +42,11 @@ export class UsageModule implements EngineModule {
     this.#accounts = new AccountsPoll({ ...this.polls, transport: this.#accountsMeter });
   }
 
+  /** As last read, for a page or for the rules. */
+  get accounts(): AccountList | null {
+    return this.#accounts.latest;
+  }
+
   /** For the rules. `null`: it failed. */
   async surveyAccounts(): Promise<AccountList | null> {
     const list = await this.#accountsMeter.pace(() => this.#accounts.survey());

@@ -58,10 +58,10 @@ export default {
     avoid: 'Do not conclude from the lack of findings that these consumers are healthy.',
   },
   pollsSlowed: {
-    title: 'Conclave polls slowly, because {{subject}} stores every API response',
+    title: 'Conclave holds back its polls, because {{subject}} stores every API response',
     evidence:
       'Its subjects include $JS.EVENT.ADVISORY.API. Conclave’s polls add at most {{perMinute}} a minute to it, which is {{perDay}} a day. The figures of streams are therefore up to about {{streams}} old, and those of consumers up to about {{consumers}}.',
-    risk: 'Findings come that much later. The stored responses can displace other advisories, or fill the account until it refuses writes.',
+    risk: 'Findings about streams and consumers come later, and not at all while the polls are paused.',
     steps:
       'Narrow the stream’s subjects to the advisories that you need, such as $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.> for dead letters.\nOr give Conclave a system user, or the service the monitoring ports with --monitor. Their polls of streams and consumers cause no advisories.\nOr, if the stream has room, raise pollBudget.storedKibPerMinute in config.json.',
     avoid: 'Do not allow more while the stream has neither max_bytes nor max_age.',
@@ -70,7 +70,9 @@ export default {
     title: '{{subject}} stores the responses to Conclave’s API requests',
     evidence:
       'Its subjects include $JS.EVENT.ADVISORY.API. Conclave’s polls add at most {{perMinute}} a minute to it, which is {{perDay}} a day.',
-    risk: 'The stored responses can displace other advisories, or fill the account until it refuses writes. Pages that ask the account’s API are refreshed less often.',
+    paused:
+      'Its subjects include $JS.EVENT.ADVISORY.API, and it or its account is nearly full. Conclave has paused its polls of the account’s API, so that they displace no message.',
+    risk: 'Pages that ask the account’s API are refreshed less often, and not at all while the polls are paused.',
     steps:
       'Narrow the stream’s subjects to the advisories that you need, such as $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.> for dead letters.\nIf it is meant to record API requests, give it max_bytes or max_age.',
     avoid: 'Do not keep dead letters in the same stream as API advisories.',

@@ -134,6 +134,10 @@ export default {
       body: '{{stream}} stores every API response, so polls are held to {{perMinute}} a minute. Narrow its subjects, or use a system user or --monitor.',
       raise: 'Allow {{perMinute}} a minute for {{duration}}',
       restore: 'Poll slowly again',
+      paused: 'What comes from the API of account {{account}} is no longer refreshed',
+      pausedBody:
+        '{{stream}} stores every API response, and it or its account is nearly full. Narrow its subjects or raise the limit.',
+      check: 'Check for room',
       failed: 'The limit was not changed.',
     },
     loginLost: 'Signed out because the background worker restarted',

@@ -56,10 +56,10 @@ export default {
     avoid: '不要因为没有提示就认为这些消费者是健康的。',
   },
   pollsSlowed: {
-    title: '{{subject}} 存储每个 API 响应，Conclave 因此放慢了轮询',
+    title: '{{subject}} 存储每个 API 响应，Conclave 因此限制了轮询',
     evidence:
       '它的主题包含 $JS.EVENT.ADVISORY.API。Conclave 的轮询每分钟最多向其写入 {{perMinute}}，即每天 {{perDay}}。因此流的数据最多延迟约 {{streams}}，消费者的数据最多延迟约 {{consumers}}。',
-    risk: '问题的发现会相应推迟。存储的响应可能挤掉其他通告，或占满账户，导致写入被拒绝。',
+    risk: '流和消费者的问题会更晚被发现，轮询暂停期间则不会被发现。',
     steps:
       '请把该流的主题收窄到所需的通告，例如用于死信的 $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.>。\n或者为 Conclave 提供系统用户，或通过 --monitor 为服务提供监控端口。这两种方式轮询流和消费者时不产生通告。\n或者在该流空间充足时，调高 config.json 中的 pollBudget.storedKibPerMinute。',
     avoid: '该流既没有 max_bytes 也没有 max_age 时，不要调高上限。',
@@ -68,7 +68,9 @@ export default {
     title: '{{subject}} 存储 Conclave 的 API 请求的响应',
     evidence:
       '它的主题包含 $JS.EVENT.ADVISORY.API。Conclave 的轮询每分钟最多向其写入 {{perMinute}}，即每天 {{perDay}}。',
-    risk: '存储的响应可能挤掉其他通告，或占满账户，导致写入被拒绝。需要请求该账户 API 的页面会降低刷新频率。',
+    paused:
+      '它的主题包含 $JS.EVENT.ADVISORY.API，且它或它的账户即将写满。Conclave 已暂停轮询该账户的 API，以免挤掉任何消息。',
+    risk: '需要请求该账户 API 的页面会降低刷新频率，轮询暂停期间则不会刷新。',
     steps:
       '请把该流的主题收窄到所需的通告，例如用于死信的 $JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.>。\n如果它本来就用于记录 API 请求，请为它设置 max_bytes 或 max_age。',
     avoid: '不要把死信和 API 通告保存在同一个流中。',

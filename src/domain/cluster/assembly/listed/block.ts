@@ -12,7 +12,7 @@ import { listedConsumerRows } from './consumers';
 import { seesAllServers } from './servers';
 import { listedStreamRow } from './stream';
 
-/** While the API fails, a report stands for as long as a meta leader's election takes, and a little more (ms). */
+/** While the API fails or is not polled, a report stands for as long as a meta leader's election takes, and a little more (ms). */
 const maxUnconfirmedAge: DurationMs = 15_000;
 
 /** The streams and consumers of an account that is read through its API. Rows with unchanged inputs are reused. */
@@ -25,10 +25,11 @@ export function listedBlock(
   const { account, failure } = api;
   const remembered = inventory.blocks.get(blockKey(account.domain, account.id)) ?? new Map<never, never>();
   const inputs = [context.live, [...context.snapshots].map(([name, one]) => `${name} ${one.signature}`).join('\n')];
-  const settled = failure === null;
+  const isPaused = context.facts.periods.value.isPaused === true;
+  const settled = failure === null && !isPaused;
   const isSteady = settled && before?.settled === true && samePresence(before, { inputs });
   const isOutdated = (at: LocalMs | undefined) =>
-    failure !== null && context.now - Math.max(at ?? 0, failure.since) > maxUnconfirmedAge;
+    !settled && context.now - Math.max(at ?? 0, failure?.since ?? 0) > maxUnconfirmedAge;
   const rows = new Map<StreamName, StreamModel>();
   const consumers = new Map<StreamName, ConsumerSet>();
   for (const [name, stream] of streamsIn(api, remembered.keys())) {

@@ -115,6 +115,16 @@ it('trusts no report for long while the API fails', () => {
   expect(replay.stream('S')?.health).toBe('healthy');
 });
 
+it('trusts no report for long while the polls are paused', () => {
+  const replay = healthy();
+  const periods = { ...replay.model.periods, isPaused: true } as const;
+  replay.then(replay.ms, [{ kind: 'periods', at: replay.model.now, periods }]);
+  expect(replay.poll(18, null).summary.mark).toBe('unknown');
+  expect([replay.stream('S')?.health, codes(replay)]).toEqual(['unknown', []]);
+  replay.tell({ S: r3 });
+  expect(replay.stream('S')?.health).toBe('healthy');
+});
+
 it('drops a stream that a list omits, but not one that slipped between two pages', () => {
   expect(healthy().poll(2, {}).streams.size).toBe(0);
   const paged = healthy();

@@ -6,10 +6,10 @@ const minutesPerDay = 1440;
 
 /** A stream stores the advisories about Conclave's requests. It is a problem if findings come later for that. */
 export const pollsStored: FindingRule = ({ model, apiEchoes = [] }) =>
-  apiEchoes.flatMap(({ key, bytesPerMinute, slowsPolls }) => {
+  apiEchoes.flatMap(({ key, bytesPerMinute, slowsPolls, isPaused }) => {
     const stream = model.streams.get(key);
     if (stream === undefined) return [];
-    const values = {
+    const rates = {
       perMinute: { bytes: bytesPerMinute },
       perDay: { bytes: bytesPerMinute * minutesPerDay },
       ...(slowsPolls && {
@@ -17,6 +17,7 @@ export const pollsStored: FindingRule = ({ model, apiEchoes = [] }) =>
         consumers: { duration: model.periods.consumers },
       }),
     };
+    const values = isPaused ? {} : rates;
     const kind = slowsPolls
       ? ({ code: 'pollsSlowed', severity: 'P3' } as const)
       : ({ code: 'pollsStored', severity: 'advice' } as const);

@@ -31,11 +31,11 @@ const unreadable = { undecodable: [{ what: 'HEALTHZ', reason: 'data.status: not 
 
 const withEvents = three.withStream('EVENTS', ['n1']);
 const storing =
-  (slowsPolls: boolean | null): ClusterState =>
+  (slowsPolls: boolean | null, isPaused = false): ClusterState =>
   (ms) => {
     const [key, account] = [streamKey(domainName(''), accountId('APP'), streamName('EVENTS')), accountId('APP')];
     const apiEchoes =
-      slowsPolls === null ? [] : [{ key, account, bytesPerMinute: 65_536, raisedUntil: null, slowsPolls }];
+      slowsPolls === null ? [] : [{ key, account, bytesPerMinute: 65_536, raisedUntil: null, slowsPolls, isPaused }];
     return { observations: withEvents.poll(ms), sources: { apiEchoes } };
   };
 
@@ -46,6 +46,14 @@ ruleTable([
     says: /EVENTS stores every API response \| .* 64.*KiB a minute to it, which is 90.*MiB a day\. The figures of streams are .* old/,
     good: storing(null),
     bad: storing(true),
+    unknown: disconnected,
+  },
+  {
+    code: 'pollsSlowed',
+    severity: 'P3',
+    says: /EVENTS stores every API response \| .* nearly full\. Conclave has paused its polls/,
+    good: storing(null),
+    bad: storing(true, true),
     unknown: disconnected,
   },
   {
