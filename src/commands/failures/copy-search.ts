@@ -1,6 +1,6 @@
 import { add, approximate, compare, max, min, subtract, type Count } from '../../domain/base/count';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';
-import { localMs, serverMs } from '../../domain/base/time';
+import { localMs, serverMs, type DurationMs } from '../../domain/base/time';
 import { originalsOf } from '../../domain/failures/copy-headers';
 import { maxClockSkew } from '../../domain/failures/follow-model';
 import type { FailureLedger } from '../../domain/failures/ledger';
@@ -21,6 +21,9 @@ import { noteCopies, type StoredCopy } from './note-copies';
 /** Of a stream's newest messages. The leader sends them one by one, and a direct get in batches. */
 const maxSearched = { fromLeader: 20_000, direct: 200_000, bytes: 128 * 1024 * 1024 } as const;
 
+/** What a stream has stored during a longer pause is more than a moment's reading (ms). */
+const maxPause: DurationMs = 60_000;
+
 const never = new AbortController().signal;
 
 /** Searches what a stream has stored since some messages failed for the copies that another page or service has sent. */
@@ -29,12 +32,19 @@ export class CopySearch {
   readonly found = new Set<TrackedMessage>();
   #range: { readonly from: Count; readonly to: Count } | null = null;
   #next: Count = 0;
+  #readAt = -Infinity;
 
   constructor(
     private readonly ledger: FailureLedger,
     readonly stream: StreamKey,
     private readonly failures: readonly TrackedMessage[],
   ) {}
+
+  /** Whether it has been looking for the copies of all these. */
+  covers(failures: readonly TrackedMessage[]): boolean {
+    const own = new Set(this.failures);
+    return failures.every((one) => own.has(one));
+  }
 
   /** Of the messages that were there at first. A busy stream would never let the search end otherwise. */
   get progress(): { readonly done: number; readonly of: number } {
@@ -51,11 +61,11 @@ export class CopySearch {
     const facts = await streamFacts(deps, streamPlace(stream));
     if (!facts.ok) return facts;
     const to = facts.value.lastSeq;
-    if (this.#range === null) {
+    if (this.#range === null || deps.clock.now() - this.#readAt > maxPause) {
       const from = await this.#start(deps, facts.value);
       if (!from.ok) return from;
-      this.#range = { from: from.value, to };
-      this.#next = from.value;
+      this.#next = max(from.value, this.#next);
+      this.#range = { from: this.#next, to };
     }
 
     const shift = deps.model()?.streams.get(stream)?.clockShift ?? 0;
@@ -81,6 +91,7 @@ export class CopySearch {
     if (!noted.ok) return noted;
     for (const failure of noted.value) this.found.add(failure);
     this.#next = next;
+    this.#readAt = deps.clock.now();
     return ok(null);
   }
 

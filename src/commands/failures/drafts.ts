@@ -53,6 +53,8 @@ export interface DraftReading {
   readonly asker: ContentAsker;
   readonly ledger: FailureLedger;
   readonly index: ContentIndex;
+  /** The latest of each stream, with which the page's next draft goes on if it can. */
+  readonly searches: Map<StreamKey, CopySearch>;
 }
 
 export function failuresDraft(reading: DraftReading, selection: FailureSelection): ResendDraft {
@@ -76,18 +78,18 @@ export function restDraft(reading: DraftReading, run: string, target: ReplayTarg
 }
 
 function trackedDraft(
-  { deps, asker, ledger, index }: DraftReading,
+  { deps, asker, ledger, index, searches: latest }: DraftReading,
   messages: readonly TrackedMessage[],
   probe: Probe,
   isWanted: (message: TrackedMessage) => boolean,
 ): ResendDraft {
   const failures = messages.filter(awaitsCopy);
   const searches = [...new Set(failures.map(({ stream }) => stream))].map((stream) => {
-    return new CopySearch(
-      ledger,
-      stream,
-      failures.filter((one) => one.stream === stream),
-    );
+    const own = failures.filter((one) => one.stream === stream);
+    const known = latest.get(stream);
+    const search = known?.covers(own) ? known : new CopySearch(ledger, stream, own);
+    latest.set(stream, search);
+    return search;
   });
   const hasCopy = (message: TrackedMessage) => !awaitsCopy(message) && searches.some(({ found }) => found.has(message));
   const advance = async (): Promise<DraftState> => {

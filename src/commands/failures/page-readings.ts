@@ -1,10 +1,12 @@
 import type { QueryingPage } from '../../domain/account/querying-page';
 import type { Cancel } from '../../domain/base/clock';
+import type { StreamKey } from '../../domain/base/ids';
 import type { DurationMs } from '../../domain/base/time';
 import type { FailureLedger } from '../../domain/failures/ledger';
 import { Serial } from '../../lib/serial';
 import type { PipelineDeps } from '../deps';
 import { ContentIndex } from './content-index';
+import type { CopySearch } from './copy-search';
 import type { ResendDraft } from './drafts';
 
 /** How long what a page has had read is kept after its last request (ms). */
@@ -13,6 +15,7 @@ const keptFor: DurationMs = 120_000;
 /** What has been read for one page. Its requests take turns, because they continue each other's reading. */
 export interface PageReading {
   readonly index: ContentIndex;
+  readonly searches: Map<StreamKey, CopySearch>;
   readonly serial: Serial;
   draft: { readonly key: string; readonly value: ResendDraft } | null;
 }
@@ -35,7 +38,8 @@ export class PageReadings {
   }
 
   #begin(deps: PipelineDeps, page: QueryingPage) {
-    const reading = { index: new ContentIndex(deps, this.ledger, page), serial: new Serial(), draft: null };
+    const index = new ContentIndex(deps, this.ledger, page);
+    const reading: PageReading = { index, searches: new Map(), serial: new Serial(), draft: null };
     const end = () => {
       open.cancel();
       page.closed.removeEventListener('abort', end);

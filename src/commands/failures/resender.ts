@@ -22,7 +22,6 @@ import { err, ok, type Result } from '../../lib/result';
 import { openEntry } from '../audit/operation-entry';
 import type { FailureHost, PipelineDeps } from '../deps';
 import { awaitProcessing } from './await-processing';
-import type { ContentIndex } from './content-index';
 import { failuresDraft, replayDraft, restDraft, type ResendDraft, type DraftItem } from './drafts';
 import { makePlan } from './make-plan';
 import type { PageReading, PageReadings } from './page-readings';
@@ -97,8 +96,7 @@ export class Resender {
   async #plan(deps: PipelineDeps, request: ResendRequest, page: QueryingPage, reading: PageReading): Promise<Planned> {
     if (!this.host.isRestored()) return { kind: 'failed', trouble: { kind: 'notSaved' } };
     const key = plainJson([request.draft, request.source]);
-    const draft =
-      reading.draft?.key === key ? reading.draft.value : this.#draftOf(deps, request.source, page, reading.index);
+    const draft = reading.draft?.key === key ? reading.draft.value : this.#draftOf(deps, request.source, page, reading);
     if (draft === null) return { kind: 'failed', trouble: { kind: 'taken' } };
     reading.draft = { key, value: draft };
     const state = await draft.advance();
@@ -110,9 +108,14 @@ export class Resender {
   }
 
   /** `null`: there is no such run that this page could resume. */
-  #draftOf(deps: PipelineDeps, source: ResendSource, page: QueryingPage, index: ContentIndex): ResendDraft | null {
+  #draftOf(
+    deps: PipelineDeps,
+    source: ResendSource,
+    page: QueryingPage,
+    { index, searches }: PageReading,
+  ): ResendDraft | null {
     const { ledger } = this.host;
-    const reading = { deps, asker: page, ledger, index };
+    const reading = { deps, asker: page, ledger, index, searches };
     const tenant = page.service?.tenant?.account;
     if (source.kind === 'failures') return failuresDraft(reading, source);
     if (source.kind === 'replay') {
