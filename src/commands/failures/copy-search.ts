@@ -101,8 +101,8 @@ export class CopySearch {
     const since = await sequenceAt(deps, { stream, time: serverMs(Math.max(earliest - maxClockSkew, 0)) }, never);
     if (!since.ok) return since;
     const bySize = Math.ceil((maxSearched.bytes * approximate(messages)) / Math.max(approximate(bytes), 1));
-    const most = Math.min(allowDirect ? maxSearched.direct : maxSearched.fromLeader, bySize);
+    const maxMessages = Math.min(allowDirect ? maxSearched.direct : maxSearched.fromLeader, bySize);
     const afterOriginal = add(failures.map(({ sequence }) => sequence).reduce(min), 1);
-    return ok(max(max(since.value ?? add(lastSeq, 1), afterOriginal), subtract(add(lastSeq, 1), most)));
+    return ok(max(max(since.value ?? add(lastSeq, 1), afterOriginal), subtract(add(lastSeq, 1), maxMessages)));
   }
 }
