@@ -74,7 +74,9 @@ function Steps({ stream, size }: { readonly stream: StreamModel; readonly size: 
     const answer = await calls.run(plan, undefined, () => setPhase('sent'));
     note(answer);
     const outcome = outcomeOf(answer);
-    const isLast = command.kind === 'streamScale' || (command.kind === 'streamMove' && damaged.length === 1);
+    // Scaling back alone replaces no replica.
+    const replacesAll = command.kind === 'streamScale' && (command.replicas < size || damaged.length === 0);
+    const isLast = replacesAll || (command.kind === 'streamMove' && damaged.length === 1);
     let isRepaired = isLast && outcome?.kind === 'verified';
     if (isScalingDown(command, size) && (outcome?.kind === 'verified' || outcome?.kind === 'notVerified')) {
       if (outcome.kind === 'notVerified' && outcome.reason === 'damagedChosen') ruleOut('streamScale');

@@ -57,6 +57,13 @@ describe('a replica is damaged', () => {
     expect(damagedAfter({}, at(1000), at(2000), at(3000))).toEqual(['', '', 'n3', 'n3']);
   });
 
+  it('also once a limit has let it refill to the others’ count, with older messages', () => {
+    const refilled = states(holding(136, 455), holding(136, 455), holding(1, 455, 135));
+    const busy = states(holding(143, 462), holding(143, 462), holding(5, 459, 135));
+    expect(damagedAfter(refilled)).toEqual(['n3']);
+    expect(damagedAfter(states(whole, whole, short), refilled, busy)).toEqual(['n3', 'n3', 'n3']);
+  });
+
   it('also while the intact ones are away', () => {
     const replay = new Replay();
     const damaged = three.changeStream('S', states(whole, whole, short));

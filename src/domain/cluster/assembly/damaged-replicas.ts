@@ -47,14 +47,17 @@ export function withSpareVotes(stream: StreamModel): StreamModel {
 
 function damageOf(stream: StreamModel, own: Reported, known: Damage, isFirstReport: boolean): Damage {
   const others = stream.replicas.filter((one) => one !== own && one.presence.kind === 'answering');
-  const fuller = others.filter(isUpToDate).filter(({ state }) => lacking(own.state, state) > 0);
+  const fuller = others.filter(isUpToDate).filter(({ state }) => lacksOf(stream, own.state, state));
   const removed = removedBy(own.state);
   // A replica that lacks fewer messages than before has been rebuilt.
   const earlier = known.shortfall !== undefined && removed >= known.shortfall.removed ? known.shortfall : undefined;
   const unchanged =
     earlier === undefined ? {} : { shortfall: earlier, ...(known.isDamaged && { isDamaged: true as const }) };
   if (fuller.length === 0) {
-    const isCleared = others.length > 0 && others.every((one) => isNoFuller(one, own));
+    // A limit lets a damaged replica fill up with older messages, so only its gaps tell that it is not rebuilt.
+    const keepsGap = ({ state }: ReplicaModel) =>
+      known.isDamaged === true && removesInOrder(stream) && state !== null && gapsIn(own.state) > gapsIn(state);
+    const isCleared = others.length > 0 && others.every((one) => isNoFuller(one, own) && !keepsGap(one));
     return isCleared ? {} : unchanged;
   }
   const hasGapAgainst = ({ state }: Reported) => removesInOrder(stream) && lackingWithin(own.state, state) > 0;
@@ -72,7 +75,7 @@ function damageOf(stream: StreamModel, own: Reported, known: Damage, isFirstRepo
 }
 
 function isLevelWith(state: StreamState, other: StreamState | null | undefined): boolean {
-  return state.lastSeq === other?.lastSeq && state.messages === other.messages;
+  return state.lastSeq === other?.lastSeq && state.messages === other.messages && gapsIn(state) === gapsIn(other);
 }
 
 function isReported(replica: ReplicaModel): replica is Reported {
@@ -102,13 +105,29 @@ function removedBy({ lastSeq, messages }: StreamState): number {
   return approximate(subtract(lastSeq, messages));
 }
 
+function gapsIn({ firstSeq, lastSeq, messages }: StreamState): number {
+  return messages === 0 ? 0 : approximate(subtract(subtract(lastSeq, firstSeq), messages)) + 1;
+}
+
+function lacksOf(stream: StreamModel, own: StreamState, other: StreamState): boolean {
+  if (!removesInOrder(stream)) return lacking(own, other) > 0;
+  if (lackingWithin(own, other) > 0) return true;
+  // At `max_bytes`, it is the damaged replica that has room for older messages.
+  const limit = stream.config?.maxBytes ?? 'unlimited';
+  const averageSize = approximate(own.bytes) / Math.max(approximate(own.messages), 1);
+  const isFull = limit !== 'unlimited' && approximate(own.bytes) + 2 * averageSize > approximate(limit);
+  return lacking(own, other) > 0 && !(isFull && gapsIn(other) > gapsIn(own));
+}
+
 /** How many more messages the other replica holds, without those beyond this one's last sequence. */
 function lacking(own: StreamState, other: StreamState): number {
   const beyond = max(subtract(other.lastSeq, own.lastSeq), 0);
   return approximate(subtract(subtract(other.messages, beyond), own.messages));
 }
 
-/** The same, also without those before this one's first sequence. */
+/** The same, within the sequences that both span. If this one starts earlier, at least one of its messages is outside. */
 function lackingWithin(own: StreamState, other: StreamState): number {
+  if (own.messages !== 0 && other.messages !== 0 && compare(own.firstSeq, other.firstSeq) < 0)
+    return lacking(own, other) + 1;
   return lacking(own, other) - approximate(max(subtract(own.firstSeq, other.firstSeq), 0));
 }
