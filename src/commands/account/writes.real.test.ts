@@ -141,6 +141,20 @@ describeLines('2.10')('writes on nats-server %s', (line) => {
     expect(await client.value('publish', { stream, publication })).toMatchObject({ sequence: 11 });
   });
 
+  it('publishing to a stream at max_bytes displaces the large messages that are acknowledged, and no others', async () => {
+    await world.create('HEAVY', { max_bytes: 35_000 });
+    await addConsumer('HEAVY', 'C', 'explicit');
+    const client = await world.open('HEAVY');
+    const publication = { ...publicationTo('HEAVY.x'), body: new Uint8Array(10_000) };
+    const publish = () => client.ask('publish', { stream: appStream('HEAVY'), publication });
+    for (let count = 0; count < 3; count += 1) await publish();
+    const reader = await world.outside().jetstream().consumers.get('HEAVY', 'C');
+    await (await reader.next())?.ackAck();
+    await expect.poll(async () => (await reader.info()).num_ack_pending).toBe(0);
+    const answers = [await publish(), await publish()];
+    expect(answers).toMatchObject([{ value: { sequence: 4 } }, { error: { reason: 'wouldDisplace' } }]);
+  });
+
   it.runIf(isAtLeast(line, 2, 14))('a pending schedule is not cancelled by a message on its subject', async () => {
     await world.create('DUE', { allow_msg_schedules: true });
     await world.publish('DUE', 1);

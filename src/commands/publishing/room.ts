@@ -2,12 +2,19 @@ import type { AccountQueryFailure } from '../../domain/account/queries';
 import type { Count } from '../../domain/base/count';
 import { streamPlace, type StreamAddress, type StreamKey } from '../../domain/base/ids';
 import { readStreamConfig } from '../../domain/config/stream/wire';
-import { canDisplace, roomFor, type AddedMessage, type SubjectFill } from '../../domain/publishing/room';
+import {
+  canDisplace,
+  roomFor,
+  type AddedMessage,
+  type StreamFill,
+  type SubjectFill,
+} from '../../domain/publishing/room';
 import { ok } from '../../lib/result';
 import { streamInfoReply } from '../../wire/ops/stream-info';
 import { isRefusal, requestStreamInfo, type Queried } from '../account/api-request';
 import { countMatching, requestMessageHead } from '../asset-preflight';
 import type { PipelineDeps } from '../deps';
+import { leaderReadMessages, scanLeader } from '../messages/scan-forward';
 import { listConsumerStates } from '../stored-messages';
 
 export const wouldDisplace: AccountQueryFailure = { kind: 'notSent', reason: 'wouldDisplace' };
@@ -36,7 +43,12 @@ export async function readRoom(
   if (whateverIsNeeded === additions.length) return ok(whateverIsNeeded);
   const consumers = await listConsumerStates(deps, place);
   if (!consumers.ok) return consumers;
-  const fill = { config, stored, consumers: consumers.value, neededFrom };
+  let fill: StreamFill = { config, stored, consumers: consumers.value, neededFrom };
+  if (roomFor(fill, additions) === 0 && config.maxBytes !== 'unlimited') {
+    const oldest = await readOldest(deps, place, stored, additions);
+    if (!oldest.ok) return oldest;
+    fill = { ...fill, oldest: oldest.value };
+  }
   const room = roomFor(fill, additions);
   if (room > 0 || config.maxMsgsPerSubject === 'unlimited') return ok(room);
   const subjects = new Map<string, SubjectFill>();
@@ -46,6 +58,24 @@ export async function readRoom(
     subjects.set(subject, read.value);
   }
   return ok(roomFor({ ...fill, subjects }, additions));
+}
+
+/** The messages that would make room for the first few additions. */
+async function readOldest(
+  deps: PipelineDeps,
+  place: StreamAddress,
+  { firstSeq, lastSeq }: StreamFill['stored'],
+  additions: readonly AddedMessage[],
+): Queried<NonNullable<StreamFill['oldest']>> {
+  const wanted = additions.slice(0, 8).reduce((sum, { subject, bytes }) => sum + subject.length + bytes, 1000);
+  const request = { from: firstSeq, upTo: lastSeq, filter: '', maxMessages: leaderReadMessages, maxBytes: wanted };
+  const scan = await scanLeader(deps, place, request, new AbortController().signal);
+  if (!scan.ok) return scan;
+  const sizes = scan.value.messages.map(({ seq, subject, headerBlock, body }) => ({
+    seq,
+    bytes: subject.length + headerBlock.length + body.length,
+  }));
+  return ok(sizes);
 }
 
 async function readSubject(deps: PipelineDeps, place: StreamAddress, subject: string): Queried<SubjectFill> {

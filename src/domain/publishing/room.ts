@@ -16,6 +16,8 @@ export interface StreamFill {
   readonly consumers: readonly ConsumerInterest[];
   /** The first message that is needed besides, such as a failed one that is still to be sent again. */
   readonly neededFrom?: Count | undefined;
+  /** Narrows the answer under `max_bytes`: the first of its messages, each with the bytes of its subject, headers and body. */
+  readonly oldest?: readonly { readonly seq: Count; readonly bytes: number }[];
   /** Narrows the answer under a limit per subject. */
   readonly subjects?: ReadonlyMap<string, SubjectFill>;
 }
@@ -95,10 +97,12 @@ function amountOf(limit: Limit): number {
 
 /** The oldest messages go first, so everything from the first needed one on has to stay. */
 function keptOf(fill: StreamFill): { messages: number; bytes: number } {
-  const { stored } = fill;
-  const spare = approximate(storedBefore(stored, firstNeeded(fill, fill.consumers)).atLeast);
+  const { stored, oldest = [] } = fill;
+  const first = firstNeeded(fill, fill.consumers);
+  const spare = approximate(storedBefore(stored, first).atLeast);
+  const spareBytes = oldest.reduce((sum, { seq, bytes }) => (seq < first ? sum + bytes : sum), spare * overhead.least);
   const messages = approximate(stored.messages) - spare;
-  return { messages, bytes: messages === 0 ? 0 : approximate(stored.bytes) - spare * overhead.least };
+  return { messages, bytes: messages === 0 ? 0 : approximate(stored.bytes) - spareBytes };
 }
 
 /** The most messages on a subject that have to stay. `null`: on any one subject. */
