@@ -29,8 +29,12 @@ function roomWithin(limit: Limit | null, used: Count | null | undefined): number
 /** The bytes of echo that a stream takes before it removes an older message or refuses a newer one. */
 export function roomInStream({ config, state }: StreamModel): number {
   if (config === null || config.sealed) return Infinity;
-  const limits = [config.maxMessages, config.maxMessagesPerSubject];
-  const messages = Math.min(...limits.map((limit) => roomWithin(limit, state?.messages)));
+  // Each of the other subjects has at least one of the messages.
+  const onSubject = state && approximate(state.messages) - Math.max(approximate(state.subjects) - 1, 0);
+  const messages = Math.min(
+    roomWithin(config.maxMessages, state?.messages),
+    roomWithin(config.maxMessagesPerSubject, onSubject),
+  );
   return Math.min(roomWithin(config.maxBytes, state?.bytes), messages * envelopeBytes);
 }
 
