@@ -92,10 +92,14 @@ export const placeConsumers: Step = async (context) => {
   const held = record.kind === 'convert' && record.legs.length === 1 ? await holdConsumers(context) : done;
   if (!held.ok) return held;
   const consumers = carriedBy(context);
-  let placed = 0;
-  const outcome = await forEach(consumers, (one) =>
-    place(context, one).finally(() => report((placed += 1), consumers.length)),
-  );
+  // A person may have resumed one that an earlier attempt has placed, and it must not be set back.
+  const remaining = consumers.filter(({ name }) => !record.placed.includes(name));
+  const outcome = await forEach(remaining, async (one) => {
+    const placed = await place(context, one);
+    if (placed.ok) context.note({ placed: [...context.record.placed, one.name] });
+    report(context.record.placed.length, consumers.length);
+    return placed;
+  });
   const again = ({ delivered, floor }: KeptConsumer) => Math.max(0, Math.min(delivered, record.lastSeq) - floor);
   tally(context, { redelivered: consumers.reduce((sum, one) => sum + again(one), 0) });
   return outcome;

@@ -11,13 +11,8 @@ import { err, ok, type Result } from '../../lib/result';
 import { sleep } from '../../lib/waiting';
 import type { Family } from '../../wire/decoded';
 import { streamReply } from '../../wire/ops/change';
-import {
-  consumerNamesReply,
-  seenConsumerReply,
-  seenConsumersReply,
-  seenStreamReply,
-  settingsReply,
-} from '../../wire/ops/handover';
+import { consumerNamesPage } from '../../wire/ops/consumer-info';
+import { seenConsumerReply, seenConsumersReply, seenStreamReply, settingsReply } from '../../wire/ops/handover';
 import { isRefusal, refusalOf, type errorCodes, type Queried } from '../account/api-request';
 import type { HandoverSite } from './site';
 
@@ -77,8 +72,9 @@ export class SiteStream {
     const found = await this.#patiently(async () => {
       const seen = await this.once(['STREAM', 'INFO', name], '', seenStreamReply);
       const seemsGone = !seen.ok && isRefusal(seen.error, 'streamNotFound');
-      const answer = seemsGone ? await this.once(['CONSUMER', 'NAMES', name], '', consumerNamesReply) : seen;
-      return answer.ok && answer.value === null ? err({ kind: 'silent' }) : answer;
+      if (!seemsGone) return seen.ok && seen.value === null ? err({ kind: 'silent' }) : seen;
+      const named = await this.once(['CONSUMER', 'NAMES', name], '', consumerNamesPage);
+      return named.ok ? err({ kind: 'silent' }) : named;
     });
     return !found.ok && isRefused(found.error, 'streamNotFound') ? ok(null) : found;
   }

@@ -50,6 +50,7 @@ function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, 
     closedAt: null,
     consumers: [],
     untouched: [],
+    placed: [],
     tally: {},
   };
   const [from, to] = ['OLD', 'NEW'].map((stream) => new SiteStream(site, keyOf(stream), patience));

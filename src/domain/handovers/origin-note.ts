@@ -14,6 +14,8 @@ export interface OriginNote {
   /** As JSON. */
   readonly settings: string;
   readonly lastSeq: number;
+  /** The first sequence that a consumer had still to process. */
+  readonly firstNeeded: number;
   readonly seenAt: LocalMs;
   readonly consumers: readonly KeptConsumer[];
 }
@@ -41,10 +43,16 @@ export function noteOf(origin: StreamKey, model: ClusterModel, earlier: OriginNo
     const kept = config === null ? known.get(name) : fresh;
     if (kept) consumers.set(name, kept);
   }
+  const lastSeq = approximate(stream.state.lastSeq);
+  const idle = new Set<string>(
+    rows.flatMap(({ name, pending, ackPending }) => (pending === 0 && ackPending === 0 ? name : [])),
+  );
+  const floors = [...consumers.values()].flatMap(({ name, floor }) => (idle.has(name) ? [] : floor));
   return {
     origin,
     settings: settingsOf(createStreamAgain(origin, stream.config)),
-    lastSeq: approximate(stream.state.lastSeq),
+    lastSeq,
+    firstNeeded: Math.max(approximate(stream.state.firstSeq), floors.reduce((a, b) => Math.min(a, b), lastSeq) + 1),
     seenAt: stream.asOf ?? model.now,
     consumers: [...consumers.values()].slice(0, maxCarriedConsumers + 1),
   };

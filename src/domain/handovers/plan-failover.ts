@@ -28,8 +28,8 @@ export interface KnownOrigin {
   readonly settings: JsonObject;
   readonly lastSeq: number;
   readonly consumers: readonly KeptConsumer[];
-  /** The first sequence that one of them has still to process. Only an origin that responds tells it. */
-  readonly firstNeeded?: number;
+  /** The first sequence that one of them has still to process. */
+  readonly firstNeeded: number;
   /** The names of those whose position is unknown. */
   readonly withoutFloor?: readonly string[];
   /** `null`: it has just responded, and Conclave can change it. */
@@ -114,12 +114,11 @@ function lacksNeeded({ settings, firstSeq }: SeenStream, origin: KnownOrigin): b
   if (origin.consumers.length === 0) return false;
   const isLower = (limit: string) => limitIn(settings, limit) < limitIn(origin.settings, limit);
   if (isLower('max_msgs_per_subject')) return true;
-  if (origin.firstNeeded !== undefined) return firstSeq > origin.firstNeeded;
+  if (firstSeq <= origin.firstNeeded) return false;
+  if (origin.seenAt === null) return true;
   // The positions are old, so the origin may have removed the same messages since, unless it keeps more.
   const link = objectIn(settings['mirror']);
-  const keepsLess =
-    ['max_age', 'max_msgs', 'max_bytes'].some(isLower) || 'opt_start_seq' in link || 'opt_start_time' in link;
-  return keepsLess && origin.consumers.some(({ floor }) => firstSeq > floor + 1);
+  return ['max_age', 'max_msgs', 'max_bytes'].some(isLower) || 'opt_start_seq' in link || 'opt_start_time' in link;
 }
 
 function limitIn(settings: JsonObject, name: string): number {

@@ -187,6 +187,7 @@ describe('the plan of a failover', () => {
     stream: keyOf('S', 'APP', 'east'),
     settings: { subjects: ['s.>'] },
     lastSeq: 130,
+    firstNeeded: 131,
     consumers: [],
     seenAt: null,
   };
@@ -235,13 +236,14 @@ describe('the plan of a failover', () => {
     expect(obstaclesOf(failOver({ origin: { ...origin, settings } }, link))).toEqual(['notPlainFailover']);
   });
 
-  it('is refused without the origin if the mirror keeps less than it, and begins after a consumer’s floor', () => {
-    const away = (floor: number, limit: JsonObject) => {
-      const consumers = [{ name: 'a', settings: '{}', floor, delivered: floor }];
+  it('is refused without the origin if the mirror keeps less than it, and lacks what was last needed', () => {
+    const away = (firstNeeded: number, limit: JsonObject) => {
+      // A filter can leave the floor of an idle consumer far behind.
+      const consumers = [{ name: 'a', settings: '{}', floor: 3, delivered: 3 }];
       const mirror = stream({ mirror: { name: 'S' }, ...limit }, { firstSeq: 51 });
-      return obstaclesOf(failOver({ origin: { ...origin, consumers, seenAt: localMs(1) }, mirror }));
+      return obstaclesOf(failOver({ origin: { ...origin, consumers, firstNeeded, seenAt: localMs(1) }, mirror }));
     };
-    expect([away(49, { max_msgs: 50 }), away(50, { max_msgs: 50 }), away(49, {})]).toEqual([['mirrorLacks'], [], []]);
+    expect([away(50, { max_msgs: 50 }), away(51, { max_msgs: 50 }), away(50, {})]).toEqual([['mirrorLacks'], [], []]);
   });
 
   it('needs the subjects of an unknown origin, and a mirror of all its messages', () => {

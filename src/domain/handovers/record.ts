@@ -11,6 +11,8 @@ export interface HandoverRecord extends Omit<Handover, 'progress' | 'keepsWaitin
   readonly lastSeq: number;
   /** The copy has messages that were deleted from the stream after they had been copied. */
   readonly hasExtras: boolean;
+  /** The consumers that are at their positions on the stream that has taken over. */
+  readonly placed: readonly string[];
   /** Since when publishers have been refused. */
   readonly closedAt: LocalMs | null;
 }
@@ -30,6 +32,7 @@ export function newRecord(
     ...freshLeg,
     legs,
     steps,
+    placed: [],
     step: 0,
     state: 'running',
     trouble: null,

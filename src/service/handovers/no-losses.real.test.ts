@@ -218,6 +218,22 @@ describe('a failover', () => {
   });
 });
 
+it('a stopped run does not set a consumer back that it has placed and a person has resumed', async () => {
+  await createStream(cluster, { name: 'S', subjects: ['s'] });
+  for (const name of ['A', 'B']) await addConsumer('S', name);
+  await publish('s', numbers(1, 3));
+  const failover = await mirrored('S', 'M', { max_consumers: 2 });
+  await addConsumer('M', 'IN_THE_WAY');
+  const service = await startService();
+  const { id } = await service.run(failover);
+  const [placed] = (await askApp(cluster, 'CONSUMER.NAMES.M'))['consumers'] as [string];
+  await askApp(cluster, `CONSUMER.PAUSE.M.${placed}`, {});
+  await (await takeOne('M', placed)).ackAck();
+  await askApp(cluster, 'CONSUMER.DELETE.M.IN_THE_WAY');
+  await expect.poll(() => service.find(id)).toMatchObject({ state: 'done' });
+  expect(await received('M', placed)).toEqual(['2', '3']);
+});
+
 describe('the return of an origin', () => {
   const back = (until: 'close' | 'recover' | 'mirror') => ({ kind: 'comeBack', stream: keyOf('M'), until }) as const;
 

@@ -49,19 +49,28 @@ const record: v.GenericSchema<unknown, HandoverRecord> = v.object({
   mayStrand: v.boolean(),
   consumers,
   untouched: list(v.string()),
+  placed: v.optional(list(v.string()), []),
   verifiedTo: number,
   lastSeq: number,
   hasExtras: v.boolean(),
   closedAt: v.nullable(time),
 });
 
-const note: v.GenericSchema<unknown, OriginNote> = v.object({
-  origin: stream,
-  settings: v.string(),
-  lastSeq: number,
-  seenAt: time,
-  consumers,
-});
+const note: v.GenericSchema<unknown, OriginNote> = v.pipe(
+  v.object({
+    origin: stream,
+    settings: v.string(),
+    lastSeq: number,
+    firstNeeded: v.optional(number),
+    seenAt: time,
+    consumers,
+  }),
+  // 0.3.0 has saved only the floors.
+  v.transform((one) => ({
+    ...one,
+    firstNeeded: one.firstNeeded ?? Math.min(one.lastSeq, ...one.consumers.map(({ floor }) => floor)) + 1,
+  })),
+);
 
 /** The unfinished handovers. */
 export const handoversDocument: DocumentKind = { name: 'handovers', version: 1 };

@@ -48,9 +48,6 @@ export const seenConsumersReply = apiFamily('CONSUMER.LIST', (reply) => {
 /** `STREAM.NAMES` */
 export const namesReply = apiFamily('STREAM.NAMES', (reply) => rows(reply, 'streams', text));
 
-/** `CONSUMER.NAMES`, of which only the absence of an error is of interest. */
-export const consumerNamesReply = apiFamily('CONSUMER.NAMES', () => null);
-
 function seenConsumer(reply: ReplyFields): SeenConsumer {
   return {
     name: field(reply, 'name', text),

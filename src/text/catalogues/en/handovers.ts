@@ -158,7 +158,7 @@ export default {
     notPlainFailover:
       'Conclave fails over only between plain streams with Limits retention, which these are not ({{names}}). To promote the mirror by hand, edit it with the nats CLI: remove its mirror, and give it subjects.',
     mirrorLacks:
-      'This mirror keeps less than {{from}}, and may lack messages that a consumer has yet to process. Let the consumers catch up, or fail over to a mirror with the origin’s limits.',
+      'This mirror keeps less than {{from}}, and may lack messages that a consumer has yet to process. Fail over to a mirror with the origin’s limits, let the consumers catch up if the origin responds, or promote this one by hand with the nats CLI.',
     partialMirror: 'This mirror filters or transforms subjects, so it cannot stand in for its origin.',
     needsSubjects: 'Conclave does not know the origin’s subjects. Enter them above.',
     badSubjects: 'These are not valid subjects: {{names}}.',

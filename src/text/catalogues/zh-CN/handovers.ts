@@ -138,7 +138,7 @@ export default {
     notPlainFailover:
       'Conclave 只在采用限额保留策略的普通流之间进行故障转移，而这两个流不符合（{{names}}）。如需手动提升镜像，请用 nats CLI 编辑它：移除它的 mirror，并为它设置主题。',
     mirrorLacks:
-      '此镜像保留的消息少于 {{from}}，可能缺少消费者尚未处理的消息。请让消费者追上，或故障转移到与源头流限额相同的镜像。',
+      '此镜像保留的消息少于 {{from}}，可能缺少消费者尚未处理的消息。请故障转移到与源头流限额相同的镜像，或在源头流有响应时让消费者追上，或用 nats CLI 手动提升此镜像。',
     partialMirror: '此镜像会过滤或转换主题，因此无法代替它的源头流。',
     needsSubjects: 'Conclave 不知道源头流的主题。请在上方输入。',
     badSubjects: '这些不是有效的主题：{{names}}。',
