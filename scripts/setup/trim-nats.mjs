@@ -12,6 +12,9 @@ const entrances = [
   'new ConsumersImpl(new ConsumerAPIImpl(this.api.nc, this.api.opts))',
 ];
 
+/** Begins the SHA-256 that only its object store uses. It runs as the library loads, so the bundler would keep it. */
+const hashing = 'k = x, function() {';
+
 /**
  * By class, methods that neither Conclave nor the rest of the library calls. Conclave reads a bucket through the library,
  * and sends its own requests for all else.
@@ -66,9 +69,11 @@ export const trimNats = () => ({
   transform: {
     filter: { id: /\/nats\.ws\/esm\/nats\.js$/ },
     handler(code) {
-      const missing = entrances.filter((entrance) => !code.includes(entrance));
+      const missing = [...entrances, hashing].filter((entrance) => !code.includes(entrance));
       if (missing.length > 0) this.error(`nats.ws no longer contains: ${missing.join(', ')}`);
-      const closed = entrances.reduce((rest, entrance) => rest.replaceAll(entrance, 'undefined'), code);
+      const closed = entrances
+        .reduce((rest, entrance) => rest.replaceAll(entrance, 'undefined'), code)
+        .replace(hashing, 'false && function() {');
       return Object.entries(unusedMethods).reduce(
         (rest, [name, methods]) => withoutMethods(rest, name, methods),
         closed,
