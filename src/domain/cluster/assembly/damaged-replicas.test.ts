@@ -46,6 +46,14 @@ describe('a replica is damaged', () => {
     expect(damagedIn(replay)).toEqual([]);
   });
 
+  it('as soon as its server has restarted without the messages of a queue', () => {
+    const replay = new Replay();
+    replay.then(200, three.poll(0));
+    const lost = { retention: 'workqueue', ...states(holding(6, 320), holding(6, 320), holding(36, 320)) } as const;
+    replay.then(5200, three.restart('n3', 3000).changeStream('S', lost).nextPoll(5000));
+    expect(damagedIn(replay)).toEqual(['n3']);
+  });
+
   it('if the others still have the messages a poll later', () => {
     const lost = { retention: 'workqueue', ...states(holding(21, 320), holding(21, 320), holding(146, 320)) } as const;
     expect(damagedAfter({}, lost, lost, lost)).toEqual(['', '', 'n3', 'n3']);

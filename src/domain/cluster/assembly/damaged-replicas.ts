@@ -1,7 +1,7 @@
 /*
  * A replica is damaged if it lacks messages at or below its own last sequence that another replica holds. The counts in one
  * poll do not prove that, because limits, acks and purges reach the replicas at different moments. So a shortfall counts at
- * once only if it is in a server's first report and no removal explains it, and otherwise when a later report confirms it.
+ * once only after a restart, or in a first report if no removal explains it, and otherwise when a later report confirms it.
  */
 import { approximate, compare, max, subtract, type Count } from '../../base/count';
 import type { LocalMs } from '../../base/time';
@@ -31,8 +31,9 @@ export function withDamage(
     if (!isReported(replica)) return replica;
     const known = previous?.replicas.find(({ server }) => server === replica.server);
     const record = records.find(({ snapshot }) => snapshot.name === replica.server);
-    const isFirstReport = record?.source.previous?.stamp.id !== record?.stamp.id;
-    const damage = damageOf(stream, replica, known ?? {}, isFirstReport);
+    const before = record?.source.previous?.stamp.id;
+    const report = before === record?.stamp.id ? 'later' : before === undefined ? 'first' : 'afterRestart';
+    const damage = damageOf(stream, replica, known ?? {}, report);
     return { ...replica, ...damage, ...(isEmptyReplica(replica.store) && { isDamaged: true }) };
   });
   return withSpareVotes({ ...stream, replicas: marked });
@@ -45,7 +46,12 @@ export function withSpareVotes(stream: StreamModel): StreamModel {
   return { ...stream, spare: vote && Math.max(0, spareVotes(vote)) };
 }
 
-function damageOf(stream: StreamModel, own: Reported, known: Damage, isFirstReport: boolean): Damage {
+function damageOf(
+  stream: StreamModel,
+  own: Reported,
+  known: Damage,
+  report: 'first' | 'afterRestart' | 'later',
+): Damage {
   const others = stream.replicas.filter((one) => one !== own && one.presence.kind === 'answering');
   const fuller = others.filter(isUpToDate).filter(({ state }) => lacksOf(stream, own.state, state));
   const removed = removedBy(own.state);
@@ -65,7 +71,8 @@ function damageOf(stream: StreamModel, own: Reported, known: Damage, isFirstRepo
   const { lastSeq } = own.state;
   const shortfall = { lastSeq, removed, hasGap: fuller.some(hasGapAgainst), at: own.asOf };
   const hasAll = (one: Reported) => removedBy(one.state) === 0 && hasReached(one, lastSeq);
-  if (isFirstReport && (shortfall.hasGap || fuller.some(hasAll))) return { shortfall, isDamaged: true };
+  const isUnexplained = shortfall.hasGap || fuller.some(hasAll);
+  if (report === 'afterRestart' || (report === 'first' && isUnexplained)) return { shortfall, isDamaged: true };
   if (earlier === undefined) return { shortfall };
   const later = fuller.filter((one) => one.asOf - earlier.at >= maxReplySpread && hasReached(one, earlier.lastSeq));
   if (later.length === 0) return unchanged;
