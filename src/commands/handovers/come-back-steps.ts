@@ -30,6 +30,7 @@ import { batchBytes, scanLeader } from '../messages/scan-forward';
 import { sequenceAt } from '../messages/sequence-at';
 import { readRoom, wouldDisplace } from '../publishing/room';
 import { asLack, compareRange, digestsOf, endOf } from './compare';
+import { proveLeaderIntact } from './intact-leader';
 import { digestAsDelivered, digested } from './read-digests';
 import { done, failedRequest, type HandoverAttempt } from './site-stream';
 import { tally, type Step, type HandoverContext } from './step';
@@ -191,6 +192,8 @@ export async function proveReplaceable(
   if (record.tally.superseded > 0) return err({ kind: 'superseded' });
   const mark = failoverMarkIn(copy.settings['metadata']);
   if (mark === null) return err({ kind: 'streamGone' });
+  const intact = await proveLeaderIntact(context, original);
+  if (!intact.ok) return intact;
   const unshared = await firstUnshared(deps, mark);
   if (!unshared.ok) return unshared;
   // Servers check the settings before they find that the name is in use.

@@ -1,4 +1,5 @@
 /** Asks the servers what a plan rests on. */
+import { damagedOn } from '../../domain/actions/preconditions/group';
 import { approximate } from '../../domain/base/count';
 import { streamPlace, type AccountId, type StreamKey } from '../../domain/base/ids';
 import { isAssetName, isSendable, isSubject } from '../../domain/base/subjects';
@@ -6,6 +7,7 @@ import type { DurationMs } from '../../domain/base/time';
 import { isStopped, type CopyBalance } from '../../domain/cluster/balance/copies/copy-balance';
 import { failoverMarkIn } from '../../domain/cluster/model/failover-mark';
 import { jsonText } from '../../domain/config/schema/json-text';
+import type { JsonObject } from '../../domain/config/schema/write';
 import { firstNeeded, floorOfSeen, isCarried, lacksFloor } from '../../domain/handovers/consumers';
 import type {
   ComeBackChoices,
@@ -15,12 +17,14 @@ import type {
   StreamInCluster,
 } from '../../domain/handovers/handover';
 import type { OriginNote } from '../../domain/handovers/origin-note';
+import { hasDisplacingLimit, inflowOf, unreadOf, type Volume } from '../../domain/handovers/pause-room';
 import { isSince, refusedPlan, type OrderedPlan, type SeenStream } from '../../domain/handovers/plan';
 import { planComeBack } from '../../domain/handovers/plan-come-back';
 import { legsOf, planConversion, staysInAccount } from '../../domain/handovers/plan-conversion';
 import { planFailover, subjectsOf, type KnownOrigin } from '../../domain/handovers/plan-failover';
 import { settingsIn, textsIn } from '../../domain/handovers/settings';
 import { ok } from '../../lib/result';
+import { sleep } from '../../lib/waiting';
 import { accountInfoReply } from '../../wire/account-usage';
 import { namesReply } from '../../wire/ops/handover';
 import type { PipelineDeps } from '../deps';
@@ -72,23 +76,28 @@ async function readConversion(host: PlanHost, choices: ConversionChoices): Hando
   const { settings } = stream.value;
   const [first] = legsOf(choices);
   const copy = streamAt(host, first?.to ?? choices.to);
-  const [consumers, namesake, listeners, quota, last] = await Promise.all([
+  const [consumers, namesake, listeners, quota, last, inflow] = await Promise.all([
     from.consumers(),
     copy.find(),
     listenersOf(to, staysInAccount(choices) ? [] : textsIn(settings['subjects'])),
     quotaOf(to, choices),
     isLastDeleted(host.deps, from, stream.value),
+    readInflow(from, stream.value, [settings]),
   ]);
   if (!consumers.ok) return consumers;
   if (!namesake.ok) return namesake;
   if (!listeners.ok) return listeners;
   if (!quota.ok) return quota;
   if (!last.ok) return last;
+  if (!inflow.ok) return inflow;
+  const row = host.deps.model()?.streams.get(from.key);
   return ok(
     planConversion(choices, {
       stream: stream.value,
       consumers: consumers.value,
       isLastDeleted: last.value,
+      inflow: inflow.value,
+      damaged: row ? damagedOn(row) : [],
       here: await from.site.facts(from.place),
       there: await to.site.facts(to.place),
       quota: quota.value,
@@ -98,6 +107,20 @@ async function readConversion(host: PlanHost, choices: ConversionChoices): Hando
       clients: await host.clientsOf(from.place.account),
     }),
   );
+}
+
+/** It is measured, which takes a second, only if a stream with one of these settings could discard a message. */
+async function readInflow(
+  stream: SiteStream,
+  earlier: SeenStream,
+  settings: readonly JsonObject[],
+): HandoverAttempt<Volume> {
+  if (!settings.some(hasDisplacingLimit)) return ok({ messages: 0, bytes: 0 });
+  const { clock } = stream.patience;
+  const since = clock.now();
+  await sleep(clock, 1000);
+  const later = await stream.look();
+  return later.ok ? ok(inflowOf(earlier, later.value, clock.now() - since)) : later;
 }
 
 /** Where reading the last message could close a leaf node's link, any gap counts, because a snapshot is right in either case. */
@@ -143,7 +166,8 @@ async function readFailover(host: PlanHost, choices: FailoverChoices): HandoverA
   // The mirror is read first. What a limit has removed from it by then has been removed from the origin too.
   const mirror = await stream.look();
   if (!mirror.ok) return mirror;
-  const reached = key === undefined || link?.outOfView === 'upstream' ? null : await reachOrigin(own(host, key));
+  const reached =
+    key === undefined || link?.outOfView === 'upstream' ? null : await reachOrigin(own(host, key), mirror.value);
   const remembered = note && { ...note, stream: note.origin, settings: settingsIn(note.settings) };
   const origin = reached ?? remembered ?? null;
   const [consumers, listeners] = await Promise.all([
@@ -167,11 +191,14 @@ async function readFailover(host: PlanHost, choices: FailoverChoices): HandoverA
 }
 
 /** `null`: it does not respond to the account's user, or is too old to pause its consumers. */
-async function reachOrigin(origin: SiteStream): Promise<KnownOrigin | null> {
+async function reachOrigin(origin: SiteStream, mirror: SeenStream): Promise<KnownOrigin | null> {
   const seen = await origin.look();
   const consumers = seen.ok ? await origin.consumers() : seen;
   if (!seen.ok || !consumers.ok || !isSince(await origin.site.facts(origin.place), 11)) return null;
+  const inflow = await readInflow(origin, seen.value, [seen.value.settings, mirror.settings]);
+  if (!inflow.ok) return null;
   const carried = consumers.value.filter(isCarried);
+  const needed = Math.max(seen.value.firstSeq, firstNeeded(carried, seen.value.lastSeq), 1);
   return {
     stream: origin.key,
     settings: seen.value.settings,
@@ -182,7 +209,8 @@ async function reachOrigin(origin: SiteStream): Promise<KnownOrigin | null> {
       floor: floorOfSeen(one),
       delivered: one.delivered,
     })),
-    firstNeeded: Math.max(seen.value.firstSeq, firstNeeded(carried, seen.value.lastSeq), 1),
+    firstNeeded: needed,
+    load: { unread: unreadOf(seen.value, needed), inflow: inflow.value },
     withoutFloor: carried.filter(lacksFloor).map(({ name }) => name),
     seenAt: null,
   };

@@ -23,6 +23,7 @@ import { closeStream, stillClosed } from './close-stream';
 import { asLack, compare, compareAgain, compareClosed, removeExtras } from './compare';
 import { reserveConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
+import { proveLeaderIntact } from './intact-leader';
 import { findCopy, startReplicas } from './repeat-settings';
 import { done, type HandoverAttempt } from './site-stream';
 import { closingToken, isByMirror, plannedMirror, settingsOfLeg, tally, type Step, type HandoverContext } from './step';
@@ -196,13 +197,17 @@ export const openCopy: Step = async (context) => {
   }
   if (!context.record.hasExtras) return done;
   const original = await stillClosed(context);
-  return original.ok ? removeExtras(context, original.value) : original;
+  if (!original.ok) return original;
+  const intact = await proveLeaderIntact(context, original.value);
+  return intact.ok ? removeExtras(context, original.value) : intact;
 };
 
 /** The copy has each of the original's messages, so it has more only if some were removed from the original since. */
 async function noteExtras(context: HandoverContext, copy: SeenStream): HandoverAttempt {
   const original = await stillClosed(context);
   if (!original.ok) return original;
+  const intact = await proveLeaderIntact(context, original.value);
+  if (!intact.ok) return intact;
   const hasExtras = copy.messages !== original.value.messages;
   return hasExtras ? context.save({ hasExtras }) : done;
 }

@@ -1,14 +1,18 @@
 import { streamPlace } from '../base/ids';
 import { isAssetName, isSendable, maxNameBytes, utf8Bytes } from '../base/subjects';
 import { isClosed } from '../base/closed-subject';
-import { isCarried, isFeed, lacksFloor, maxCarriedConsumers, unfitForQueue } from './consumers';
+import { firstNeeded, isCarried, isFeed, lacksFloor, maxCarriedConsumers, unfitForQueue } from './consumers';
+import { couldDisplace, unreadOf } from './pause-room';
 import { specialFeatures } from './plain-stream';
 import { isSince, remarksOf, type ObstacleCode } from './plan';
 import type { ConversionDraft } from './plan-conversion';
 import { textsIn } from './settings';
 
 /** What keeps a conversion from being done safely. */
-export function conversionObstacles({ choices, facts, way, room, free }: ConversionDraft, staysInAccount: boolean) {
+export function conversionObstacles(
+  { choices, facts, way, wait, room, free }: ConversionDraft,
+  staysInAccount: boolean,
+) {
   const { stream, here, there } = facts;
   const old = stream.settings;
   const { storage, retention, replicas } = choices;
@@ -28,6 +32,7 @@ export function conversionObstacles({ choices, facts, way, room, free }: Convers
   // Before 2.15, a snapshot consists of the files of the store, which have the stream's name in their checksums.
   const needsMessageFormat = staysInAccount || name !== newName || storage === 'memory' || old['storage'] === 'memory';
   const maxBytes = Number(old['max_bytes'] ?? -1);
+  const load = { unread: unreadOf(stream, firstNeeded(carried, stream.lastSeq)), inflow: facts.inflow };
   const isSupported = isSince(here, 11) && isSince(there, 11);
   return remarksOf<ObstacleCode>([
     ['badName', !isAssetName(newName) || !isSendable(newName) || utf8Bytes(newName) > maxNameBytes],
@@ -41,6 +46,8 @@ export function conversionObstacles({ choices, facts, way, room, free }: Convers
     ['sealed', old['sealed'] === true],
     ['isClosed', isClosed(textsIn(old['subjects']))],
     ['unsettled', !stream.isSettled],
+    ['damaged', facts.damaged],
+    ['wouldDisplace', carried.length > 0 && couldDisplace(old, load, wait)],
     ['tooManyConsumers', carried.length > maxCarriedConsumers && maxCarriedConsumers],
     ['shortLived', old['retention'] === 'interest' && retention === 'interest' ? dropped : []],
     ['noFloor', carried.filter(lacksFloor).map((one) => one.name)],

@@ -96,6 +96,7 @@ export const simpleTroubles = [
   'replicasBehind',
   'consumersSilent',
   'noFloor',
+  'leaderDamaged',
   'superseded',
   'lastDeleted',
   'writtenAgain',

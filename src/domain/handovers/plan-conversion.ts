@@ -6,6 +6,7 @@ import { floorOfSeen, isCarried, isResettable, type SeenConsumer } from './consu
 import { conversionObstacles } from './conversion-obstacles';
 import { conversionSteps } from './course';
 import type { ConversionChoices, Leg, StreamInCluster } from './handover';
+import { shortestWait, type Volume } from './pause-room';
 import {
   isSince,
   mayStopPromotedReplica,
@@ -23,6 +24,9 @@ export interface ConversionFacts {
   readonly consumers: readonly SeenConsumer[];
   /** Its last sequence has no message, while earlier ones have. A mirror would never reach that sequence. */
   readonly isLastDeleted: boolean;
+  readonly inflow: Volume;
+  /** The servers whose replicas lack messages. */
+  readonly damaged: readonly string[];
   readonly here: DomainFacts;
   readonly there: DomainFacts;
   /** The bytes that the target account may still store. `null`: it has no limit. */
@@ -41,6 +45,8 @@ export interface ConversionDraft {
   readonly choices: ConversionChoices;
   readonly facts: ConversionFacts;
   readonly way: 'mirror' | 'snapshot';
+  /** For how long the consumers may be paused while publishers write. */
+  readonly wait: DurationMs;
   readonly room: number;
   readonly free: number | null;
 }
@@ -78,8 +84,9 @@ export function planConversion(choices: ConversionChoices, facts: ConversionFact
   const way = wayOf(choices, facts);
   const grows = old['storage'] === 'memory' && choices.storage === 'file';
   const room = stream.bytes + (grows ? fileOverhead * stream.messages : 0);
-  const draft: ConversionDraft = { choices, facts, way, room, free: freeOf(choices, facts) };
   const copying = stream.bytes / snapshotSpeed.bytes + stream.messages / snapshotSpeed.messages;
+  const wait = shortestWait + (way === 'mirror' && legs.length === 2 ? copying : 0);
+  const draft: ConversionDraft = { choices, facts, way, wait, room, free: freeOf(choices, facts) };
   const isReadWhileClosed = way === 'snapshot' || limitsSubjects(old);
   const pause = (way === 'mirror' ? switchTime : restoreTime) + (isReadWhileClosed ? Math.round(copying) : 0);
   const carried = facts.consumers.filter(isCarried);
@@ -149,7 +156,7 @@ function notesOf({ choices, facts, way, free }: ConversionDraft, legs: number) {
     ['crashAfterUpdate', hasFewReplicas && !(isSince(here, 12) && isSince(there, 12))],
     ['crashAfterPromotion', way === 'mirror' && mayStopPromotedReplica(here)],
     ['corePublishers', true],
-    ['forgetsIds', way === 'mirror'],
+    ['forgetsIds', way === 'mirror' || old['retention'] !== 'limits'],
     ['temporaryName', legs === 2 && (hasConsumers || way === 'mirror')],
     ['newName', streamPlace(choices.to.stream).name !== name],
     ['newPlace', !staysInAccount(choices)],

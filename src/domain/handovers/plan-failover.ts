@@ -8,6 +8,7 @@ import { isClosed } from '../base/closed-subject';
 import { isResettable, maxCarriedConsumers, type KeptConsumer } from './consumers';
 import { failoverSteps } from './course';
 import type { FailoverChoices } from './handover';
+import { couldDisplace, shortestWait, type StreamLoad } from './pause-room';
 import { specialFeatures } from './plain-stream';
 import {
   isSince,
@@ -21,7 +22,7 @@ import {
   type OrderedPlan,
   type SeenStream,
 } from './plan';
-import { objectIn, ownSettings, promotedSettings, settingsIn, textsIn } from './settings';
+import { limitIn, objectIn, ownSettings, promotedSettings, settingsIn, textsIn } from './settings';
 
 export interface KnownOrigin {
   readonly stream: StreamKey;
@@ -30,6 +31,8 @@ export interface KnownOrigin {
   readonly consumers: readonly KeptConsumer[];
   /** The first sequence that one of them has still to process. */
   readonly firstNeeded: number;
+  /** Only an origin that responds is paused while it takes writes. */
+  readonly load?: StreamLoad;
   /** The names of those whose position is unknown. */
   readonly withoutFloor?: readonly string[];
   /** `null`: it has just responded, and Conclave can change it. */
@@ -72,6 +75,7 @@ export function planFailover(choices: FailoverChoices, facts: FailoverFacts): Or
     ['partialMirror', link['filter_subject'] !== undefined || link['subject_transforms'] !== undefined],
     ['notPlainFailover', special],
     ['mirrorLacks', special.length === 0 && origin !== null && lacksNeeded(mirror, origin)],
+    ['wouldDisplace', origin !== null && outrunsPause(mirror, origin)],
     ['noFloor', origin?.withoutFloor ?? []],
     ['needsSubjects', subjects.length === 0],
     ['badSubjects', subjects.filter((subject) => !isSubject(subject))],
@@ -121,9 +125,9 @@ function lacksNeeded({ settings, firstSeq }: SeenStream, origin: KnownOrigin): b
   return ['max_age', 'max_msgs', 'max_bytes'].some(isLower) || 'opt_start_seq' in link || 'opt_start_time' in link;
 }
 
-function limitIn(settings: JsonObject, name: string): number {
-  const limit = Number(settings[name] ?? 0);
-  return limit > 0 ? limit : Infinity;
+function outrunsPause(mirror: SeenStream, { settings, consumers, load }: KnownOrigin): boolean {
+  if (load === undefined || consumers.length === 0) return false;
+  return [settings, mirror.settings].some((one) => couldDisplace(one, load, shortestWait));
 }
 
 const keptLimits = ['storage', 'num_replicas', 'max_age', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'];

@@ -48,6 +48,8 @@ export type ObstacleCode =
   | 'sealed'
   | 'isClosed'
   | 'unsettled'
+  | 'damaged'
+  | 'wouldDisplace'
   | 'tooManyConsumers'
   | 'shortLived'
   | 'noFloor'

@@ -67,6 +67,8 @@ function convert(
       stream: stream(old),
       consumers: [],
       isLastDeleted: false,
+      inflow: idle,
+      damaged: [],
       here: servers(version),
       there: servers(version),
       quota: null,
@@ -88,6 +90,8 @@ const notPlain = [
   { allow_rollup_hdrs: true },
   { sources: [{ name: 'A' }] },
 ];
+const idle = { messages: 0, bytes: 0 };
+const busy = { messages: 50, bytes: 5000 };
 const toMemory = { storage: 'memory' } as const;
 const elsewhere = { to: { cluster: null, stream: keyOf('S', 'OTHER') } };
 
@@ -115,6 +119,7 @@ describe('the plan of a conversion', () => {
     ['sealed', toMemory, { sealed: true }, {}],
     ['copies', toMemory, { mirror: { name: 'A' } }, {}],
     ['isCopied', toMemory, {}, { consumers: [consumer('feed', { ack_policy: 'flow_control' })] }],
+    ['damaged', toMemory, {}, { damaged: ['n1'] }],
     ['noFloor', toMemory, {}, { consumers: [{ ...consumer('a', { deliver_policy: 'new' }), ackFloor: 0 }] }],
     [
       'shortLived',
@@ -149,6 +154,21 @@ describe('the plan of a conversion', () => {
     const planned = convert({ ...toMemory, ...choices }, old);
     expect(obstaclesOf(planned)).toEqual([]);
     expect(noteOf(planned, 'interestLast') !== undefined).toBe(expected);
+  });
+
+  it.for([
+    [{ max_msgs: 500 }, busy, true],
+    [{ max_bytes: 50_000 }, busy, true],
+    [{ max_msgs_per_subject: 100 }, busy, true],
+    [{ max_age: 20e9 }, busy, true],
+    [{ max_msgs: 500 }, idle, false],
+    [{ max_msgs: 50_000, max_age: 3600e9 }, busy, false],
+    [{ max_msgs: 500, discard: 'new' }, busy, false],
+    [{ max_msgs_per_subject: 1 }, busy, false],
+  ] as const)('of %o under %o could push out what its paused consumers need: %s', ([old, inflow, isRefused]) => {
+    const planned = convert(toMemory, old, { consumers: [consumer('a')], inflow });
+    expect(obstaclesOf(planned)).toEqual(isRefused ? ['wouldDisplace'] : []);
+    expect(obstaclesOf(convert(toMemory, old, { inflow }))).toEqual([]);
   });
 
   it.for(notPlain)('is refused for %o', (old) => {
@@ -234,6 +254,14 @@ describe('the plan of a failover', () => {
     const settings = { ...origin.settings, ...special };
     const link = 'name' in special ? special : {};
     expect(obstaclesOf(failOver({ origin: { ...origin, settings } }, link))).toEqual(['notPlainFailover']);
+  });
+
+  it('is refused if the pause of its consumers could push out their messages', () => {
+    const consumers = [{ name: 'a', settings: '{}', floor: 130, delivered: 130 }];
+    const limited = { ...origin, settings: { ...origin.settings, max_msgs: 500 }, consumers };
+    const under = (inflow: typeof idle) =>
+      obstaclesOf(failOver({ origin: { ...limited, load: { unread: idle, inflow } } }));
+    expect([under(busy), under(idle)]).toEqual([['wouldDisplace'], []]);
   });
 
   it('is refused without the origin if the mirror keeps less than it, and lacks what was last needed', () => {

@@ -103,9 +103,14 @@ export function previousCopySettings(closed: JsonObject, successor: string): Jso
   return withMetadata(closed, { [replacedByKey]: successor }, (key) => key === ownerKey || isServerMetadata(key));
 }
 
+export function limitIn(settings: JsonObject, name: string): number {
+  const limit = Number(settings[name] ?? 0);
+  return limit > 0 ? limit : Infinity;
+}
+
 /** In such a stream, a new message can displace one of its subject anywhere, and not only the oldest. */
 export function limitsSubjects(settings: JsonObject): boolean {
-  return Number(settings['max_msgs_per_subject'] ?? 0) > 0;
+  return limitIn(settings, 'max_msgs_per_subject') < Infinity;
 }
 
 /** Whether applications can publish to a stream. */

@@ -151,6 +151,15 @@ describe('a conversion', () => {
     expect(await service.rest(id)).toMatchObject({ state: 'stopped', trouble: { kind: 'differs', sequence: 2 } });
     expect(await received('S', 'C')).toEqual(['1', '2', '4']);
   });
+
+  it('is refused while its traffic would push out the messages of its paused consumers', async () => {
+    await createStream(cluster, { name: 'S', subjects: ['s'], max_msgs: 50 });
+    await addConsumer('S', 'C');
+    const service = await startService();
+    const traffic = setInterval(() => app.publish('s', 'job'), 10);
+    onTestFinished(() => clearInterval(traffic));
+    await expect.poll(() => service.obstacles(conversion('S', {}, 'T'))).toEqual(['wouldDisplace']);
+  });
 });
 
 describe('a failover', () => {

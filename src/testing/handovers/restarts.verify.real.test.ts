@@ -8,7 +8,7 @@ import { buildGoWorker } from '../resend/applications';
 import { Conversion, keyOf } from './conversion';
 import { killServiceAt, resumed, startWatchedLab } from './interruptions';
 import type { HandoverLab } from './lab';
-import { ask } from './traffic';
+import { ask, readAll } from './traffic';
 
 interface Jsz {
   account_details: { stream_detail?: { name: string; state: { first_seq: number } }[] }[];
@@ -77,6 +77,27 @@ describe.for(['2.14', newestLine] as const)('on %s', { timeout: 300_000 }, (line
       await conversion.judge(await resumed(lab, saved.id), plan, true);
     },
   );
+
+  it.runIf(line === newestLine)('does not switch if a damaged replica has become the old stream’s leader', async () => {
+    const { home } = lab.clusters;
+    const conversion = await new Conversion(lab, { to: { storage: 'memory' } }).prepare();
+    await conversion.addBallast();
+    const { name, traffic } = conversion;
+    const replicas = new ReplicaLab(home);
+    const { saved } = await killServiceAt(lab, 0, conversion, async () => {
+      await home.stop('n2');
+      replicas.loseBlock('n2', name);
+      await home.start('n2');
+      await home.waitUntilHealthy(90_000);
+      await replicas.lead(name, 'n2');
+    });
+    expect(await resumed(lab, saved.id)).toMatchObject({ state: 'stopped', trouble: { kind: 'leaderDamaged' } });
+    await replicas.lead(name, 'n1');
+    await traffic.stopPublishing();
+    const client = await traffic.connect(conversion.old);
+    expect(await readAll(client, name)).toHaveLength(traffic.acknowledged.size - 4 + 300);
+    await lab.control(saved.id, 'abandon');
+  });
 
   it.runIf(line === newestLine)(
     'stops a failover whose origin in memory has restarted and taken messages',

@@ -13,6 +13,8 @@ export default {
     'The server {{server}} has restarted, and its replica of {{to}} lacks messages. {{from}} is still there. Verify the replicas of {{to}}, repair them as offered, and then resume.',
   consumersSilent: 'A consumer has no leader that responds, so its position is unknown.',
   noFloor: 'A consumer has not acknowledged its first message, so its position is unknown. Resume when it has.',
+  leaderDamaged:
+    'The leader of the old stream lacks messages that another of its replicas holds. Make an intact replica the leader, cancel or give up this run, and repair the stream.',
   superseded:
     'The old origin holds messages that were not recovered, so Conclave does not delete it. Save them, give up this run, and replace it with a mirror by hand.',
   lastDeleted:

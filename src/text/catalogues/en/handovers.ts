@@ -142,6 +142,9 @@ export default {
     sealed: 'A sealed stream cannot be changed. Back it up, and restore it with other settings.',
     isClosed: 'This stream is closed to publishers. Give it its subjects back first.',
     unsettled: 'A replica of this stream is missing or behind. Wait until all are in sync.',
+    damaged: 'The replicas on {{names}} lack messages. Repair the stream first.',
+    wouldDisplace:
+      'While the consumers are paused, the present traffic could reach a limit of this stream and push out messages that they have not read. Raise its limits first, or stop its publishers.',
     tooManyConsumers: 'Conclave carries over at most {{amount}} consumers.',
     shortLived:
       'These short-lived consumers cannot be carried over, and their messages would go with them, so let them finish first: {{names}}.',
@@ -216,7 +219,7 @@ export default {
     consumersStay: 'These consumers already exist on the mirror, and stay as they are: {{names}}.',
     ownLimits: 'The mirror keeps its own settings, of which these differ from the origin’s: {{names}}.',
     forgetsIds:
-      'A promoted mirror does not know the IDs of its messages. If a publisher repeats a message from before the switch, because it got no acknowledgement, that message is stored twice.',
+      'The stream that takes over does not know the IDs of all earlier messages. If a publisher repeats a message from before the switch, because it got no acknowledgement, that message can be stored twice.',
     clientsStay:
       'Conclave cannot move applications. They must reach the mirror’s servers, and consumers must use its name and domain.',
     appended:
