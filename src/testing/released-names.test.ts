@@ -26,7 +26,6 @@ import type { Shapes } from '../domain/config/schema/field';
 import { keyValueFields, objectFields } from '../domain/config/stream/buckets';
 import { streamFields } from '../domain/config/stream/fields';
 import type { StreamState } from '../domain/replies/jsz';
-import type { verdictOf } from '../flows/maintenance/verdict';
 import type { KeptDraft } from '../state/stored/saved-drafts';
 import type { Tone } from '../ui/tone';
 import released from './first-release/names.json';
@@ -50,7 +49,8 @@ interface Today {
   Command: Names<Command>;
   EvacuationPhase: EvacuationPhase['kind'];
   EvacuationState: EvacuationRunState['kind'];
-  EvacuationVerdict: Remains['kind'] | ReturnType<typeof verdictOf>['kind'];
+  /** `safe` was only shown, never stored. The stop decision now says it. */
+  EvacuationVerdict: Remains['kind'] | 'safe';
   FeedState: Names<CopyState>;
   GivenUp: Names<AcceptedLoss>;
   JobEnd: JobEnd['kind'];

@@ -9,6 +9,7 @@ import { fakeClock } from '../../testing/fakes/fake-clock';
 import { scriptedSite, type ScriptedStreams } from '../../testing/handovers/scripted-streams';
 import type { PipelineDeps } from '../deps';
 import { HandoverRun } from './handover-run';
+import type { HandoverSite } from './site';
 
 const endOf = (name: string) => ({
   cluster: null,
@@ -38,7 +39,7 @@ function restarted(name: string, change: Partial<HandoverRecord> = {}) {
   const audit = { target: null, actor: () => ({}), keep: () => Promise.resolve() };
   const host = {
     deps: { clock, audit } as unknown as PipelineDeps,
-    siteOf: () => scriptedSite(world),
+    siteOf: () => scriptedSite(world) as HandoverSite,
     save: () => Promise.resolve(!disk.isFull),
     onChange: () => undefined,
     onError: (error: unknown) => expect.soft(error).toBeUndefined(),

@@ -13,6 +13,7 @@ import { mirrorAgain } from './come-back-steps';
 import { placeConsumers, resumeConsumers } from './consumer-steps';
 import { deleteCopy } from './delete-copy';
 import { deleteOriginal, keepOriginal } from './last-steps';
+import type { HandoverSite } from './site';
 import { SiteStream } from './site-stream';
 import type { HandoverContext, Step } from './step';
 import { copyByMirror, detachMirror, openCopy, verifyCopy } from './stream-steps';
@@ -24,7 +25,7 @@ type Planned = Record<'old' | 'wanted', JsonObject> &
 const keyOf = (name: string) => streamKey(domainName(''), accountId('APP'), streamName(name));
 
 function scriptedStep(step: Step, name: HandoverStep['name'], planned: Planned, world: ScriptedStreams) {
-  const site = scriptedSite(world);
+  const site = scriptedSite(world) as HandoverSite;
   let now = 0;
   const clock = {
     now: () => localMs(now),

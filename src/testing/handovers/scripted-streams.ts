@@ -1,5 +1,4 @@
 /** Streams that respond to the requests of a handover as servers do. */
-import type { HandoverSite } from '../../commands/handovers/site';
 import { serverMs } from '../../domain/base/time';
 import type { JsonObject } from '../../domain/config/schema/write';
 import { textsIn } from '../../domain/handovers/settings';
@@ -34,9 +33,10 @@ interface ScriptedRequest {
 const notFound = { error: { code: 404, err_code: 10059, description: 'stream not found' } };
 const nameInUse = { error: { code: 400, err_code: 10058, description: 'stream name already in use' } };
 
-export function scriptedSite(world: ScriptedStreams): HandoverSite {
+/** The part of a handover's site that these streams can answer. */
+export function scriptedSite(world: ScriptedStreams): object {
   return {
-    request(_api, request) {
+    request(_api: unknown, request: ScriptedRequest) {
       if (world.isCut) return Promise.resolve(err({ kind: 'notLive' }));
       const reply = respond(world, request);
       return Promise.resolve(
@@ -45,12 +45,20 @@ export function scriptedSite(world: ScriptedStreams): HandoverSite {
     },
     publish: () => Promise.resolve(err({ kind: 'silent' })),
     shortReplicas: () => Promise.resolve([]),
-    digests({ place, from, to }) {
+    digests({
+      place,
+      from,
+      to,
+    }: {
+      readonly place: { readonly name: string };
+      readonly from: number;
+      readonly to: number;
+    }) {
       const held = world.messages?.[place.name]?.filter((seq) => seq >= from && seq <= to) ?? [];
       const sign = world.rewritten?.includes(place.name) ? -1 : 1;
       return Promise.resolve(ok(held.map((seq) => ({ seq, time: serverMs(seq), bytes: 1, digest: sign * seq }))));
     },
-  } as Pick<HandoverSite, 'request' | 'publish' | 'shortReplicas' | 'digests'> as HandoverSite;
+  };
 }
 
 /** `null`: the reply is lost. */
