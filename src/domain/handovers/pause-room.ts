@@ -1,6 +1,8 @@
 /** Whether a stream can hold what arrives while its consumers are paused, and still keep what they have not read. */
 import type { DurationMs } from '../base/time';
 import type { JsonObject } from '../config/schema/write';
+import { readStreamConfig } from '../config/stream/wire';
+import { canDisplace, displacingLimits } from '../publishing/room';
 import type { SeenStream } from './plan';
 import { limitIn } from './settings';
 
@@ -21,32 +23,20 @@ export const shortestWait: DurationMs = 15_000;
 /** Traffic may rise, and a copy may be slow. */
 const margin = 2;
 
-/** The limits at which a stream discards stored messages, and does not refuse new ones. */
-function displacingLimits(settings: JsonObject) {
-  const discardsOld = settings['discard'] !== 'new';
-  const perSubject = limitIn(settings, 'max_msgs_per_subject');
-  // Where the latest message of a subject is its value, a consumer needs no earlier one.
-  const isLatestWins = perSubject === 1 && settings['retention'] === 'limits';
-  return {
-    messages: discardsOld ? limitIn(settings, 'max_msgs') : Infinity,
-    bytes: discardsOld ? limitIn(settings, 'max_bytes') : Infinity,
-    perSubject: isLatestWins || settings['discard_new_per_subject'] === true ? Infinity : perSubject,
-    age: limitIn(settings, 'max_age') / 1e6,
-  };
-}
+const maxAgeOf = (settings: JsonObject): DurationMs => limitIn(settings, 'max_age') / 1e6;
 
 export function hasDisplacingLimit(settings: JsonObject): boolean {
-  return Math.min(...Object.values(displacingLimits(settings))) < Infinity;
+  return canDisplace(readStreamConfig(settings).config) || maxAgeOf(settings) < Infinity;
 }
 
 export function couldDisplace(settings: JsonObject, { unread, inflow }: StreamLoad, wait: DurationMs): boolean {
   if (inflow.messages === 0) return false;
-  const limits = displacingLimits(settings);
+  const limits = displacingLimits(readStreamConfig(settings).config);
   const seconds = (margin * wait) / 1000;
   const messages = inflow.messages * seconds;
   if (unread.messages + messages > limits.messages || unread.bytes + inflow.bytes * seconds > limits.bytes) return true;
   // All new messages may have one subject.
-  return messages > limits.perSubject || margin * wait > limits.age;
+  return messages > limits.perSubject || margin * wait > maxAgeOf(settings);
 }
 
 export function unreadOf({ settings, messages, bytes, lastSeq }: SeenStream, firstNeeded: number): Volume {

@@ -80,7 +80,7 @@ export function roomFor(fill: StreamFill, additions: readonly AddedMessage[]): n
 }
 
 /** A stream that discards new messages refuses them instead, but by default not at its limit per subject. */
-function displacingLimits(config: StreamConfig) {
+export function displacingLimits(config: StreamConfig) {
   const discardsOld = config.discard !== 'new';
   // Where the latest message of a subject is its value, replacing it is the purpose of publishing.
   const isLatestWins = config.maxMsgsPerSubject === 1 && config.retention === 'limits';
