@@ -156,7 +156,7 @@ function equalPrefix(originals: readonly DigestedMessage[], copies: readonly Dig
   return missing < 0 ? originals.length : missing;
 }
 
-/** Says of a difference that the stream which takes over lacks that message. A mirror of a person's may keep less by design. */
+/** In a failover or a return, a difference means that the mirror has not kept a message, which calls for other advice. */
 export function asLack<Value>(compared: Result<Value, HandoverTrouble>): Result<Value, HandoverTrouble> {
   return !compared.ok && compared.error.kind === 'differs' ? err({ ...compared.error, kind: 'lacks' }) : compared;
 }

@@ -125,7 +125,7 @@ export default {
     badName:
       'A stream’s name cannot be empty, be longer than 255 bytes, or contain spaces, dots, wildcards or slashes.',
     notPlain:
-      'Conclave converts only plain streams, and this one is a bucket or uses more ({{names}}). Stop its applications, back it up, and restore it with the new settings.',
+      'Conclave does not convert buckets, object stores, or streams with counters, schedules, TTLs, roll-ups or sources ({{names}}). Stop its applications, back it up, and restore it with the new settings.',
     nameTaken:
       'A stream named {{names}} already exists there. If an earlier conversion has left it as its previous copy, delete it first.',
     subjectsTaken: 'These streams already listen on the same subjects there: {{names}}.',
