@@ -17,7 +17,7 @@ export default defineConfig({
   ssr: { noExternal: true },
   build: {
     ssr: 'src/service/main.ts',
-    target: 'node20',
+    target: 'node26',
     outDir: 'dist-service',
     rolldownOptions: {
       output: {

@@ -15,7 +15,6 @@ import { describeResult, verdictOf } from './performance/verdict.mjs';
 import { demoBuild, ensureBuild, serviceBuild } from './setup/build.mjs';
 import { ensureChromium } from './setup/chromium.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
-import { requireNode } from './setup/node-version.mjs';
 import { cacheDirectory, runPackage } from './setup/run.mjs';
 import { referenceSortingMs, slowness } from './test/machine-speed.mjs';
 import { sizeVariable } from './test/sizes.mjs';
@@ -27,7 +26,6 @@ if (only !== undefined && only !== 'model' && only !== 'live') {
   process.exit(2);
 }
 
-requireNode();
 await ensureDependencies();
 const lines = await prepareLines([newestLine, '2.10', '2.9']);
 const server = await ensureNatsServer({ line: newestLine });

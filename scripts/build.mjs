@@ -2,9 +2,7 @@
 /** `npm run build`: builds what the package contains, the pages in `dist` and the program in `dist-service`. */
 import { ensureBuild, productionBuild, serviceBuild } from './setup/build.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
-import { requireNode } from './setup/node-version.mjs';
 
-requireNode();
 await ensureDependencies();
 const built = await Promise.all([productionBuild, serviceBuild].map(ensureBuild));
 // Not on stdout, where `npm pack` prints the name of its file for scripts to read.

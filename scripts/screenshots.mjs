@@ -3,10 +3,8 @@
 import { demoBuild, ensureBuild, serviceBuild } from './setup/build.mjs';
 import { ensureChromium } from './setup/chromium.mjs';
 import { ensureDependencies } from './setup/dependencies.mjs';
-import { requireNode } from './setup/node-version.mjs';
 import { runPackage } from './setup/run.mjs';
 
-requireNode();
 await ensureDependencies();
 const chromium = await ensureChromium();
 for (const build of [demoBuild, serviceBuild]) await ensureBuild(build);

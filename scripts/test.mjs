@@ -7,7 +7,6 @@
 import { rmSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { ensureDependencies } from './setup/dependencies.mjs';
-import { requireNode } from './setup/node-version.mjs';
 import { root } from './setup/run.mjs';
 import { describeBudget } from './test/budget.mjs';
 import { changedFiles, selectFor } from './test/changed.mjs';
@@ -18,7 +17,6 @@ import { playwright, vitest } from './test/runners.mjs';
 import { sizeVariable } from './test/sizes.mjs';
 import { Tally } from './test/tally.mjs';
 
-requireNode();
 
 const full = process.env['CI'] === 'true' || process.argv.includes('--full');
 const selection = await readSelection(process.argv.find((word) => /^--changed(=|$)/.test(word)));

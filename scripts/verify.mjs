@@ -3,7 +3,6 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { ensureDependencies } from './setup/dependencies.mjs';
-import { requireNode } from './setup/node-version.mjs';
 import { startCpuMeter } from './test/costs.mjs';
 import { slowness } from './test/machine-speed.mjs';
 import { PartInputs } from './verify/inputs.mjs';
@@ -19,7 +18,6 @@ Without a name: every part that has not passed on the product as it is now.
 --changed: only the parts that have not passed since their tests or the source that they guard changed.
 --minutes: only the parts that fit, the longest overdue first.`;
 
-requireNode();
 const results = readResults();
 const inputs = new PartInputs();
 try {

@@ -4,7 +4,6 @@ import { demoAccounts } from '../cluster/accounts.mjs';
 import { ensureNatsServer } from '../nats-server/ensure.mjs';
 import { demoBuild, ensureBuild } from '../setup/build.mjs';
 import { ensureDependencies } from '../setup/dependencies.mjs';
-import { requireNode } from '../setup/node-version.mjs';
 
 /** Cleanup steps, run in this order when the demo ends. @type {(() => unknown)[]} */
 const undo = [];
@@ -18,7 +17,6 @@ let ending = false;
  * @param {(options: Options) => Promise<void>} start
  */
 export async function runDemo(read, usage, start) {
-  requireNode();
   let options;
   try {
     options = read(process.argv.slice(2));
