@@ -1,1 +1,0 @@
-export const assemble = 1;

@@ -1,2 +1,0 @@
-import './loop';
-export const a = 1;

@@ -1,2 +1,0 @@
-import './cycle-a';
-export const b = 1;

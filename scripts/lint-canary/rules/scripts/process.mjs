@@ -1,2 +1,0 @@
-// nothing
-export const id = process.pid;

@@ -1,2 +1,0 @@
-// eslint/no-undef
-export const name = windowless;

@@ -1,2 +1,0 @@
-// eslint/no-unused-vars
-export const one = (_unused, two) => 1;

@@ -1,2 +1,0 @@
-// eslint/no-undef
-export const page = window;

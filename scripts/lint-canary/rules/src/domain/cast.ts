@@ -1,2 +1,0 @@
-// typescript/consistent-type-assertions
-export const claimed = JSON.parse('1') as number;

@@ -1,2 +1,0 @@
-// eslint/no-restricted-properties
-export const chance = () => Math.random();

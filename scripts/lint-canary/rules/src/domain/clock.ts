@@ -1,2 +1,0 @@
-// eslint/no-restricted-properties
-export const clock = () => Date.now();

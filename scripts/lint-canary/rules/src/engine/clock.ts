@@ -1,2 +1,0 @@
-// nothing
-export const clock = () => [Date.now(), Math.random(), performance.now()];

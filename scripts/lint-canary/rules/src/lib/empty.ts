@@ -1,6 +1,0 @@
-// eslint/no-empty
-export function one(open: boolean) {
-  if (open) {
-  }
-  return 1;
-}

@@ -1,2 +1,0 @@
-// typescript/no-non-null-assertion
-export const first = (texts: readonly string[]) => texts[0]!;

@@ -1,2 +1,0 @@
-// typescript/no-unnecessary-condition
-export const length = (text: string) => text?.length;

@@ -1,2 +1,0 @@
-// typescript/no-explicit-any
-export type Anything = any;

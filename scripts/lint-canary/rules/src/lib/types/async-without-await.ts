@@ -1,2 +1,0 @@
-// typescript/require-await
-export const one = async () => 1;

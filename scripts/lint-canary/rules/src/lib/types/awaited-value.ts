@@ -1,4 +1,0 @@
-// typescript/await-thenable
-export const wait = async () => {
-  await 1;
-};

@@ -1,2 +1,0 @@
-// typescript/no-deprecated
-export const end = (text: string) => text.substr(1);

@@ -1,4 +1,0 @@
-// typescript/no-floating-promises
-export const start = () => {
-  Promise.resolve();
-};

@@ -1,8 +1,0 @@
-// typescript/switch-exhaustiveness-check
-export function word(side: 'left' | 'right') {
-  switch (side) {
-    case 'left':
-      return 'l';
-  }
-  return 'r';
-}

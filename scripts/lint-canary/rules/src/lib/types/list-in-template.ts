@@ -1,2 +1,0 @@
-// typescript/restrict-template-expressions
-export const text = (names: readonly string[]) => `${names}`;

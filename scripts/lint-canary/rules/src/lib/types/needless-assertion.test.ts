@@ -1,2 +1,0 @@
-// typescript/no-unnecessary-type-assertion
-export const same = (text: string) => text!;

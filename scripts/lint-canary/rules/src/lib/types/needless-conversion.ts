@@ -1,2 +1,0 @@
-// typescript/no-unnecessary-type-conversion
-export const same = (text: string) => String(text);

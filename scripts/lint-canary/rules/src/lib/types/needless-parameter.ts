@@ -1,2 +1,0 @@
-// typescript/no-unnecessary-type-parameters
-export const length = <T extends string>(text: T) => text.length;

@@ -1,2 +1,0 @@
-// typescript/no-unnecessary-template-expression
-export const text = `a${'b'}`;

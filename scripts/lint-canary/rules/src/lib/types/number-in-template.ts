@@ -1,2 +1,0 @@
-// nothing
-export const text = (count: number) => `${count} rows`;

@@ -1,2 +1,0 @@
-// typescript/restrict-plus-operands
-export const text = (count: number) => count + ' rows';

@@ -1,2 +1,0 @@
-// typescript/no-base-to-string
-export const text = (row: { readonly name: string }) => String(row);

@@ -1,2 +1,0 @@
-// typescript/prefer-promise-reject-errors
-export const fail = () => Promise.reject('text');

@@ -1,2 +1,0 @@
-// typescript/no-misused-spread
-export const letters = (text: string) => [...text];

@@ -1,3 +1,0 @@
-// typescript/ban-ts-comment
-// @ts-expect-error
-export const wrong: number = '';

@@ -1,4 +1,0 @@
-// typescript/only-throw-error
-export const fail = () => {
-  throw 'text';
-};

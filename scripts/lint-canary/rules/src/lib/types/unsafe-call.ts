@@ -1,4 +1,0 @@
-// typescript/no-unsafe-call
-export const run = (text: string) => {
-  JSON.parse(text)();
-};

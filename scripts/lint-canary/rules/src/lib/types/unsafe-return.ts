@@ -1,2 +1,0 @@
-// typescript/no-unsafe-return
-export const value = (text: string) => JSON.parse(text);

@@ -1,4 +1,0 @@
-// typescript/consistent-type-imports
-import { ReactNode } from 'react';
-
-export type Content = ReactNode;

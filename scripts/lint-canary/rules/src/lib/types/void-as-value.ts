@@ -1,4 +1,0 @@
-// typescript/no-confusing-void-expression
-export const log = (text: string) => {
-  return console.log(text);
-};

@@ -1,2 +1,0 @@
-// nothing
-export const log = (text: string) => console.log(text);

@@ -1,2 +1,0 @@
-// typescript/no-invalid-void-type
-export type Perhaps = string | void;

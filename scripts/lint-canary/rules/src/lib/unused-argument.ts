@@ -1,2 +1,0 @@
-// nothing
-export const one = (_unused: string) => 1;

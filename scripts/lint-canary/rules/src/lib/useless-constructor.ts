@@ -1,5 +1,0 @@
-// eslint/no-useless-constructor
-export class Counter {
-  count = 0;
-  constructor() {}
-}

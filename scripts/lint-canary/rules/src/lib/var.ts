@@ -1,2 +1,0 @@
-// eslint/no-var
-export var one = 1;

@@ -1,2 +1,0 @@
-// nothing
-export const first = (texts: readonly string[]) => texts[0]!;

@@ -1,2 +1,0 @@
-// nothing
-export const places = ['left', 'right'] as const;

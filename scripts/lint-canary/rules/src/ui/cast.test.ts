@@ -1,2 +1,0 @@
-// nothing
-export const claimed = JSON.parse('1') as number;

@@ -1,8 +1,0 @@
-// react/error-boundaries
-export function Guarded({ text }: { readonly text: string }) {
-  try {
-    return <p>{text}</p>;
-  } catch {
-    return null;
-  }
-}

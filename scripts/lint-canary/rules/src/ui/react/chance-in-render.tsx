@@ -1,4 +1,0 @@
-// react/purity
-export function Chance() {
-  return <p>{Math.random()}</p>;
-}

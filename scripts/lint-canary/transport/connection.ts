@@ -1,1 +1,0 @@
-export const connection = 1;

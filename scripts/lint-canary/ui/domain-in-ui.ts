@@ -1,1 +1,0 @@
-import '../domain/react-in-domain';

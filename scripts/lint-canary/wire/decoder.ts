@@ -1,1 +1,0 @@
-export const decoder = 1;
