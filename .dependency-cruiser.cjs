@@ -216,7 +216,7 @@ module.exports = {
     tsPreCompilationDeps: true,
     doNotFollow: { path: 'node_modules' },
     enhancedResolveOptions: {
-      extensions: ['.ts', '.tsx', '.js', '.mjs'],
+      extensions: ['.ts', '.tsx', '.js', '.ts'],
       exportsFields: ['exports'],
       conditionNames: ['import', 'browser', 'default', 'types'],
     },

@@ -1,6 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { defineConfig } from '@playwright/test';
-import { size } from './scripts/test/sizes.mjs';
+import { size } from './scripts/test/sizes.ts';
 
 const executablePath = process.env['CHROMIUM_PATH'];
 

@@ -2,11 +2,11 @@ import { fileURLToPath } from 'node:url';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { defineConfig, type Plugin, type Rolldown } from 'vite';
-import { buildName } from './scripts/setup/build.mjs';
-import { licensePlugins } from './scripts/setup/licenses.mjs';
-import { sdkPlugin } from './scripts/setup/sdk.mjs';
-import { trimNats } from './scripts/setup/trim-nats.mjs';
-import { documentPolicy } from './src/service/http/headers.mjs';
+import { buildName } from './scripts/setup/build.ts';
+import { licensePlugins } from './scripts/setup/licenses.ts';
+import { sdkPlugin } from './scripts/setup/sdk.ts';
+import { trimNats } from './scripts/setup/trim-nats.ts';
+import { documentPolicy } from './src/service/http/headers.ts';
 
 /**
  * Puts what a document or worker needs at startup in one chunk, which compresses better than fifty small ones. Code that

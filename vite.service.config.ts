@@ -1,6 +1,6 @@
 import { defineConfig } from 'vite';
-import { buildName } from './scripts/setup/build.mjs';
-import { licensePlugins } from './scripts/setup/licenses.mjs';
+import { buildName } from './scripts/setup/build.ts';
+import { licensePlugins } from './scripts/setup/licenses.ts';
 
 const licenses = licensePlugins();
 

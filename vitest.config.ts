@@ -1,8 +1,8 @@
 import { availableParallelism } from 'node:os';
 import { configDefaults, defineConfig } from 'vitest/config';
-import { fullySupported } from './scripts/nats-server/lines.mjs';
-import { dearUnitTests } from './scripts/test/dear-tests.mjs';
-import { size } from './scripts/test/sizes.mjs';
+import { fullySupported } from './scripts/nats-server/lines.ts';
+import { dearUnitTests } from './scripts/test/dear-tests.ts';
+import { size } from './scripts/test/sizes.ts';
 
 const real = '{src,scripts}/**/*.real.test.{ts,mjs}';
 const wholeConsole = 'src/**/console*.test.tsx';
@@ -30,13 +30,13 @@ export default defineConfig({
     testTimeout: 60_000,
     hookTimeout: 120_000,
     expect: { poll: { timeout: 30_000 } },
-    setupFiles: ['scripts/test/vitest-file.mjs'],
+    setupFiles: ['scripts/test/vitest-file.ts'],
     projects: [
       {
         extends: true,
         test: {
           name: 'unit',
-          include: ['src/**/*.test.ts', 'scripts/**/*.test.mjs'],
+          include: ['src/**/*.test.ts', 'scripts/**/*.test.ts'],
           exclude: [...configDefaults.exclude, real, streaming, ...dear],
           // The slowest property takes two minutes on a busy machine, and ten times that in `npm run verify properties`.
           testTimeout: process.env['CONCLAVE_SEARCH'] ? 3_000_000 : 300_000,

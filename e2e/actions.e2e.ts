@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page, Response } from '@playwright/test';
-import { changingSubject } from '../scripts/changing-subject.mjs';
+import { changingSubject } from '../scripts/changing-subject.ts';
 import { holderOf, sampleServers } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';
 import { copyRow, goTo, openDemo, openHealthy, pressEnter, waitForHealthy } from './support/console';

@@ -1,8 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { AckPolicy, headers, type NatsConnection } from 'nats.ws';
-import { request } from '../scripts/cluster/request.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { request } from '../scripts/cluster/request.ts';
+import { connectAs } from '../scripts/demo/client.ts';
 import { askApp, createStream } from '../src/testing/account-api';
 import { retryingPublishOptions } from '../src/testing/new-stream';
 import { expectCleanAtRest } from './support/axe';

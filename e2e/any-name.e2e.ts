@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { connectAs } from '../scripts/demo/client.ts';
 import { createStream } from '../src/testing/account-api';
 import { retryingPublishOptions } from '../src/testing/new-stream';
 import { chooseAction } from './support/action-menu';

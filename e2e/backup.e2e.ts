@@ -1,6 +1,6 @@
 import { addConnection } from './support/login';
 import { readFile } from 'node:fs/promises';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { connectAs } from '../scripts/demo/client.ts';
 import { askApp, createStream } from '../src/testing/account-api';
 import { retryingPublishOptions } from '../src/testing/new-stream';
 import { chooseAction } from './support/action-menu';

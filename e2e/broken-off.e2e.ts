@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { waitFor } from '../scripts/cluster/wait.ts';
+import { connectAs } from '../scripts/demo/client.ts';
 import { askApp, createStream } from '../src/testing/account-api';
 import { retryingPublishOptions } from '../src/testing/new-stream';
 import { chooseAction } from './support/action-menu';

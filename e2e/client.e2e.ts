@@ -1,4 +1,4 @@
-import { connectAs } from '../scripts/demo/client.mjs';
+import { connectAs } from '../scripts/demo/client.ts';
 import { askAs, createStream } from '../src/testing/account-api';
 import { configuredAccounts } from '../src/testing/account-worlds';
 import { sampleServers } from '../src/testing/monitoring';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { request } from '../scripts/cluster/request.mjs';
-import { waitFor } from '../scripts/cluster/wait.mjs';
+import { request } from '../scripts/cluster/request.ts';
+import { waitFor } from '../scripts/cluster/wait.ts';
 import { askApp } from '../src/testing/account-api';
 import { actionsButton, chooseAction } from './support/action-menu';
 import { expectClean } from './support/axe';

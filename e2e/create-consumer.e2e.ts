@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { request } from '../scripts/cluster/request.mjs';
+import { request } from '../scripts/cluster/request.ts';
 import { createStream } from '../src/testing/account-api';
 import { openHealthy, pressEnter } from './support/console';
 import { expect, test } from './support/test';

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { askUntilAnswered } from '../scripts/demo/ask.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
-import { request } from '../scripts/cluster/request.mjs';
+import { askUntilAnswered } from '../scripts/demo/ask.ts';
+import { connectAs } from '../scripts/demo/client.ts';
+import { request } from '../scripts/cluster/request.ts';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, openHealthy, pressEnter } from './support/console';
 import { expect, test } from './support/test';

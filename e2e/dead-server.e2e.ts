@@ -1,5 +1,5 @@
-import { demoAccounts } from '../scripts/cluster/accounts.mjs';
-import { newestLine } from '../scripts/nats-server/lines.mjs';
+import { demoAccounts } from '../scripts/cluster/accounts.ts';
+import { newestLine } from '../scripts/nats-server/lines.ts';
 import { serverName } from '../src/domain/base/ids';
 import { peerIdOf } from '../src/domain/cluster/raft/peer-id';
 import { createStream, publishAsApp } from '../src/testing/account-api';

@@ -1,4 +1,4 @@
-import { waitFor } from '../scripts/cluster/wait.mjs';
+import { waitFor } from '../scripts/cluster/wait.ts';
 import { createStream } from '../src/testing/account-api';
 import { sampleServers } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';

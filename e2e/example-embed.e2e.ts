@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { askDemo } from '../scripts/demo/control.mjs';
-import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../scripts/nats-server/lines.mjs';
-import { root } from '../scripts/setup/run.mjs';
+import { askDemo } from '../scripts/demo/control.ts';
+import { ensureNatsServer } from '../scripts/nats-server/ensure.ts';
+import { newestLine } from '../scripts/nats-server/lines.ts';
+import { root } from '../scripts/setup/run.ts';
 import { expectClean } from './support/axe';
 import { answerHost, expectHostState, frameOf, hostErrors, hostLink } from './support/example-host';
 import { expect, test } from './support/test';
@@ -29,7 +29,7 @@ test.afterEach(async () => {
 async function start(...args: string[]): Promise<string> {
   const { path } = await ensureNatsServer({ line: newestLine });
   const env = { ...process.env, CONCLAVE_DEMOS: demos, NATS_SERVER: path };
-  example = spawn(process.execPath, ['scripts/example-embed.mjs', '--port', '0', ...args], { cwd: root, env });
+  example = spawn(process.execPath, ['scripts/example-embed.ts', '--port', '0', ...args], { cwd: root, env });
   ended = once(example, 'exit');
   let output = '';
   return new Promise((resolve, reject) => {

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { connectAs } from '../scripts/demo/client.ts';
 import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
 import { expectCleanAtRest } from './support/axe';
 import { goTo, openDemo, saveExpected } from './support/console';

@@ -1,17 +1,17 @@
 import { request as httpRequest } from 'node:http';
 import { createUser } from '@nats-io/nkeys';
 import type { Page } from '@playwright/test';
-import { natsJwts } from '../examples/embed/nats-jwts.mjs';
-import { startHost, type Person, type Tokens } from '../examples/embed/server.mjs';
-import { startCluster, type Cluster } from '../scripts/cluster/cluster.mjs';
-import { operatorAccounts, type OperatorAccounts } from '../scripts/cluster/operator-accounts.mjs';
-import { choosePort } from '../scripts/cluster/ports.mjs';
-import { askUntilAnswered } from '../scripts/demo/ask.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../scripts/nats-server/lines.mjs';
-import { servePages } from '../scripts/serve/page-server.mjs';
-import { demoBuild } from '../scripts/setup/build.mjs';
+import { natsJwts } from '../examples/embed/nats-jwts.ts';
+import { startHost, type Person, type Tokens } from '../examples/embed/server.ts';
+import { startCluster, type Cluster } from '../scripts/cluster/cluster.ts';
+import { operatorAccounts, type OperatorAccounts } from '../scripts/cluster/operator-accounts.ts';
+import { choosePort } from '../scripts/cluster/ports.ts';
+import { askUntilAnswered } from '../scripts/demo/ask.ts';
+import { connectAs } from '../scripts/demo/client.ts';
+import { ensureNatsServer } from '../scripts/nats-server/ensure.ts';
+import { newestLine } from '../scripts/nats-server/lines.ts';
+import { servePages } from '../scripts/serve/page-server.ts';
+import { demoBuild } from '../scripts/setup/build.ts';
 import { answerHost, expectHostState, frameOf, hostErrors, hostLink } from './support/example-host';
 import { expect, test } from './support/test';
 

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { accountUsersOf } from '../scripts/demo/users.mjs';
+import { accountUsersOf } from '../scripts/demo/users.ts';
 import { scopes } from '../src/domain/session/access/scopes';
 import { expectCleanFrame } from './support/axe';
 import { startFrameService } from './support/frame-tokens';

@@ -1,4 +1,4 @@
-import { connectAs } from '../scripts/demo/client.mjs';
+import { connectAs } from '../scripts/demo/client.ts';
 import { askAs } from '../src/testing/account-api';
 import { retryingPublishOptions } from '../src/testing/new-stream';
 import { expectCleanInBothThemes } from './support/axe';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { connectAs } from '../scripts/demo/client.ts';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, openHealthy } from './support/console';
 import { expect, test } from './support/test';

@@ -1,7 +1,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import type { Locator, Page } from '@playwright/test';
-import { request } from '../scripts/cluster/request.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { request } from '../scripts/cluster/request.ts';
+import { connectAs } from '../scripts/demo/client.ts';
 import { createStream } from '../src/testing/account-api';
 import { sampleServers } from '../src/testing/monitoring';
 import { goTo, openHealthy, pressChord } from './support/console';

@@ -1,4 +1,4 @@
-import { request } from '../scripts/cluster/request.mjs';
+import { request } from '../scripts/cluster/request.ts';
 import { createStream, publishAsApp } from '../src/testing/account-api';
 import { goTo, openDemo } from './support/console';
 import { addConnection } from './support/login';

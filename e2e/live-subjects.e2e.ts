@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { headers, type NatsConnection } from 'nats.ws';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { connectAs } from '../scripts/demo/client.ts';
 import { createStream } from '../src/testing/account-api';
 import { sampleMessages } from '../src/testing/protobuf/samples';
 import { expectCleanAtRest } from './support/axe';

@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { readFile } from 'node:fs/promises';
 import { gzipSync } from 'node:zlib';
-import { askUntilAnswered } from '../scripts/demo/ask.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { askUntilAnswered } from '../scripts/demo/ask.ts';
+import { connectAs } from '../scripts/demo/client.ts';
 import { expectClean } from './support/axe';
 import { goTo, openDemo } from './support/console';
 import { addConnection } from './support/login';

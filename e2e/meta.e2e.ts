@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { connectAs } from '../scripts/demo/client.ts';
 import { expectMetaLeader, goTo, openDemo, openHealthy } from './support/console';
 import { after, recordMarks } from './support/marks';
 import { expect, test } from './support/test';

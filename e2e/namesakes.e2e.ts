@@ -1,9 +1,9 @@
 import type { Page } from '@playwright/test';
-import { demoAccounts } from '../scripts/cluster/accounts.mjs';
-import { startCluster } from '../scripts/cluster/cluster.mjs';
-import { Relay } from '../scripts/cluster/relay.mjs';
-import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../scripts/nats-server/lines.mjs';
+import { demoAccounts } from '../scripts/cluster/accounts.ts';
+import { startCluster } from '../scripts/cluster/cluster.ts';
+import { Relay } from '../scripts/cluster/relay.ts';
+import { ensureNatsServer } from '../scripts/nats-server/ensure.ts';
+import { newestLine } from '../scripts/nats-server/lines.ts';
 import { createStream } from '../src/testing/account-api';
 import { goTo } from './support/console';
 import { logIn } from './support/login';

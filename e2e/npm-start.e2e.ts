@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { askDemo } from '../scripts/demo/control.mjs';
+import { askDemo } from '../scripts/demo/control.ts';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo } from './support/console';
 import { addressAfter, openDemo, openPanel, test, verdictOf } from './support/demo';

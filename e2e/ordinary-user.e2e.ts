@@ -1,4 +1,4 @@
-import { request } from '../scripts/cluster/request.mjs';
+import { request } from '../scripts/cluster/request.ts';
 import { chooseAction } from './support/action-menu';
 import { goTo } from './support/console';
 import { logIn } from './support/login';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.mjs';
+import { waitFor } from '../scripts/cluster/wait.ts';
 import { sampleServers, type SampledStream } from '../src/testing/monitoring';
 import { goTo, openHealthy } from './support/console';
 import { catchUpSlowly, publishAll, storedOn, withOrders } from './support/held-back';

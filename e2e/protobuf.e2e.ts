@@ -1,4 +1,4 @@
-import { connectAs } from '../scripts/demo/client.mjs';
+import { connectAs } from '../scripts/demo/client.ts';
 import { expectCleanAtRest } from './support/axe';
 import { goTo, openDemo } from './support/console';
 import { addConnection } from './support/login';

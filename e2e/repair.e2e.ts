@@ -1,5 +1,5 @@
-import { request } from '../scripts/cluster/request.mjs';
-import { waitFor } from '../scripts/cluster/wait.mjs';
+import { request } from '../scripts/cluster/request.ts';
+import { waitFor } from '../scripts/cluster/wait.ts';
 import { createStream } from '../src/testing/account-api';
 import { sampleServers } from '../src/testing/monitoring';
 import { actionsButton, chooseAction, offeredActions } from './support/action-menu';

@@ -2,7 +2,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.mjs';
+import { waitFor } from '../scripts/cluster/wait.ts';
 import { expectClean } from './support/axe';
 import { goTo, openHealthy } from './support/console';
 import { expect, test } from './support/test';

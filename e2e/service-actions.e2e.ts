@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { waitFor } from '../scripts/cluster/wait.ts';
+import { connectAs } from '../scripts/demo/client.ts';
 import { createStream } from '../src/testing/account-api';
 import { goTo, pressEnter, waitForHealthy } from './support/console';
 import { clientUrl, startService, type TestService } from './support/service';

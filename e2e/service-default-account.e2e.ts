@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import type { Accounts } from '../scripts/cluster/accounts.mjs';
+import type { Accounts } from '../scripts/cluster/accounts.ts';
 import { chooseAction } from './support/action-menu';
 import { expectCleanInBothThemes } from './support/axe';
 import { goTo, waitForOverview } from './support/console';

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { startCluster, type Cluster } from '../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster } from '../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../scripts/nats-server/ensure.ts';
+import { newestLine } from '../scripts/nats-server/lines.ts';
 import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
 import { chooseAction } from './support/action-menu';
 import { bearer, startFrameService } from './support/frame-tokens';

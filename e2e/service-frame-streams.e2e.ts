@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
-import { startCluster, type Cluster } from '../scripts/cluster/cluster.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster } from '../scripts/cluster/cluster.ts';
+import { connectAs } from '../scripts/demo/client.ts';
+import { ensureNatsServer } from '../scripts/nats-server/ensure.ts';
+import { newestLine } from '../scripts/nats-server/lines.ts';
 import type { Scope } from '../src/domain/session/access/scopes';
 import { askApp, createStream, publishAsApp } from '../src/testing/account-api';
 import { chooseAction } from './support/action-menu';

@@ -1,6 +1,6 @@
 import { readdirSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
-import { runConclave } from '../scripts/service/process.mjs';
+import { runConclave } from '../scripts/service/process.ts';
 import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
 import { expect, test } from './pages/test';
 import { addressFor, signInAs } from './support/people';

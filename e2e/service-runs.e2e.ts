@@ -1,5 +1,5 @@
 import type { Browser } from '@playwright/test';
-import { buildName } from '../scripts/setup/build.mjs';
+import { buildName } from '../scripts/setup/build.ts';
 import type { Run } from '../src/domain/runs/run';
 import type { Role } from '../src/domain/session/access/roles';
 import { Codec } from '../src/engine/codec';

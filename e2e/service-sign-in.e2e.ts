@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import config from '../playwright.config';
-import { makeCertificates } from '../scripts/cluster/certificates.mjs';
+import { makeCertificates } from '../scripts/cluster/certificates.ts';
 import { expectCleanInBothThemes } from './support/axe';
 import { startReverseProxy, type ReverseProxy } from './support/reverse-proxy';
 import { password, test as base } from './support/team';

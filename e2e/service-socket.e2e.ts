@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { inspect } from 'node:util';
-import { waitFor } from '../scripts/cluster/wait.mjs';
+import { waitFor } from '../scripts/cluster/wait.ts';
 import { Codec } from '../src/engine/codec';
 import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
 import { expect, test } from './pages/test';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { appendFileSync, copyFileSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { connect, type TLSSocket } from 'node:tls';
-import { makeCertificates } from '../scripts/cluster/certificates.mjs';
+import { makeCertificates } from '../scripts/cluster/certificates.ts';
 import { addressFor } from './support/people';
 import { ask, codeOf, knock, openSocket, type HttpReply, type RequestHeaders } from './support/service-client';
 import { password, test, type Team } from './support/team';

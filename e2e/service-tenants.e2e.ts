@@ -1,5 +1,5 @@
-import { request } from '../scripts/cluster/request.mjs';
-import { newestLine } from '../scripts/nats-server/lines.mjs';
+import { request } from '../scripts/cluster/request.ts';
+import { newestLine } from '../scripts/nats-server/lines.ts';
 import type { TopicName } from '../src/contract/contract';
 import type { AuditEntry } from '../src/domain/actions/audit/entry';
 import type { Outcome } from '../src/domain/actions/commands/command';

@@ -1,8 +1,8 @@
 import { dirname, join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { askUntilAnswered } from '../scripts/demo/ask.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
-import { serveCluster, type ClusterService } from '../scripts/service/for-cluster.mjs';
+import { askUntilAnswered } from '../scripts/demo/ask.ts';
+import { connectAs } from '../scripts/demo/client.ts';
+import { serveCluster, type ClusterService } from '../scripts/service/for-cluster.ts';
 import { expectCleanAtRest } from './support/axe';
 import { goTo } from './support/console';
 import { writeNextBuild } from './support/next-build';

@@ -1,6 +1,6 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { request } from '../scripts/cluster/request.mjs';
+import { request } from '../scripts/cluster/request.ts';
 import { ReplicaLab } from '../src/testing/findings/replica-lab';
 import { chooseAction } from './support/action-menu';
 import { expectCleanInBothThemes } from './support/axe';

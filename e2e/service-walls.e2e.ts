@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { runConclave } from '../scripts/service/process.mjs';
-import { buildName } from '../scripts/setup/build.mjs';
+import { runConclave } from '../scripts/service/process.ts';
+import { buildName } from '../scripts/setup/build.ts';
 import { demoCluster } from '../src/testing/scripted-server/demo-cluster';
 import { expect, test } from './pages/test';
 import { signInAs } from './support/people';

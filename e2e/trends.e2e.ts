@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
-import { readBatch } from '../scripts/demo/read.mjs';
+import { waitFor } from '../scripts/cluster/wait.ts';
+import { connectAs } from '../scripts/demo/client.ts';
+import { readBatch } from '../scripts/demo/read.ts';
 import { askAs } from '../src/testing/account-api';
 import { holderOf } from '../src/testing/monitoring';
 import { expectCleanInBothThemes } from './support/axe';

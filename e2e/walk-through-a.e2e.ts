@@ -1,6 +1,6 @@
 import type { Browser, Page } from '@playwright/test';
-import type { Accounts } from '../scripts/cluster/accounts.mjs';
-import { waitFor } from '../scripts/cluster/wait.mjs';
+import type { Accounts } from '../scripts/cluster/accounts.ts';
+import { waitFor } from '../scripts/cluster/wait.ts';
 import { copyRow, goTo, serverRow } from './support/console';
 import { logIn } from './support/login';
 import { isServiceMode } from './support/mode';

@@ -1,7 +1,7 @@
 import type { Locator, Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.mjs';
-import { askUntilAnswered } from '../scripts/demo/ask.mjs';
-import { connectAs } from '../scripts/demo/client.mjs';
+import { waitFor } from '../scripts/cluster/wait.ts';
+import { askUntilAnswered } from '../scripts/demo/ask.ts';
+import { connectAs } from '../scripts/demo/client.ts';
 import { holderOf, sampleServers } from '../src/testing/monitoring';
 import { chooseAction } from './support/action-menu';
 import { copyRow, goTo, openHealthy, serverRow, streamRow } from './support/console';

@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { waitFor } from '../scripts/cluster/wait.mjs';
+import { waitFor } from '../scripts/cluster/wait.ts';
 import { refusing, streamsOf } from '../src/testing/demo-writes';
 import { goTo, openHealthy, pressChord } from './support/console';
 import { exportJson } from './support/export';

@@ -1,8 +1,8 @@
 import { expect, test } from '@playwright/test';
-import { demoAccounts } from '../../scripts/cluster/accounts.mjs';
-import { request } from '../../scripts/cluster/request.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { demoAccounts } from '../../scripts/cluster/accounts.ts';
+import { request } from '../../scripts/cluster/request.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import { forWork, report } from '../../src/testing/bench-results';
 import { recordMarks } from '../support/marks';
 import { startWorld, type Cluster, type World } from '../support/world';

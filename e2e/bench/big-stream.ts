@@ -1,5 +1,5 @@
 import { expect } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import { connectAs } from '../../scripts/demo/client.ts';
 import type { World } from '../support/world';
 
 export const messages = 1_000_000;

@@ -1,6 +1,6 @@
 import { setTimeout as measureFor } from 'node:timers/promises';
 import { expect, test, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { report } from '../../src/testing/bench-results';
 import { Fleet } from '../../src/testing/fleet';
 import { startWorld, type World } from '../support/world';

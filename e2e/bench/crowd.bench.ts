@@ -1,6 +1,6 @@
 import { totalmem } from 'node:os';
 import { test, type Browser, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { forWork, report } from '../../src/testing/bench-results';
 import { Fleet } from '../../src/testing/fleet';
 import { recordMarks } from '../support/marks';

@@ -1,8 +1,8 @@
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { expect, test, type Browser } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.mjs';
-import { ensureNatsCli } from '../../scripts/nats-cli/ensure.mjs';
+import { connectAs } from '../../scripts/demo/client.ts';
+import { ensureNatsCli } from '../../scripts/nats-cli/ensure.ts';
 import { report } from '../../src/testing/bench-results';
 import { Fleet } from '../../src/testing/fleet';
 import { clientUrl } from '../support/service';

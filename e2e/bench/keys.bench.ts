@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { report } from '../../src/testing/bench-results';
 import { goTo, openDemo } from '../support/console';
 import { addConnection } from '../support/login';

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as measureFor } from 'node:timers/promises';
-import type { Cluster } from '../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
+import type { Cluster } from '../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
 import { Codec } from '../../src/engine/codec';
 import { forWork, report } from '../../src/testing/bench-results';
 import { clientUrl } from '../support/service';

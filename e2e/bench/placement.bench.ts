@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { slowness } from '../../scripts/test/machine-speed.mjs';
+import { slowness } from '../../scripts/test/machine-speed.ts';
 import { forWork, report } from '../../src/testing/bench-results';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { goTo, openDemo } from '../support/console';

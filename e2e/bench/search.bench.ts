@@ -2,7 +2,7 @@ import { execFile, execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
-import { ensureNatsCli } from '../../scripts/nats-cli/ensure.mjs';
+import { ensureNatsCli } from '../../scripts/nats-cli/ensure.ts';
 import { report } from '../../src/testing/bench-results';
 import { chooseRole, goTo, waitForOverview } from '../support/console';
 import { clientUrl, startService, stopServices } from '../support/service';

@@ -1,6 +1,6 @@
 import { expect, test, type Page } from '@playwright/test';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import { testedLines } from '../../scripts/nats-server/tested-lines.mjs';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
+import { testedLines } from '../../scripts/nats-server/tested-lines.ts';
 import { forWork, report } from '../../src/testing/bench-results';
 import { openHealthy } from '../support/console';
 import { recordMarks } from '../support/marks';

@@ -1,5 +1,5 @@
 import { expect, test } from '@playwright/test';
-import { families, podName, realisticName, shardName } from '../../scripts/demo/realistic.mjs';
+import { families, podName, realisticName, shardName } from '../../scripts/demo/realistic.ts';
 import { maxEntries } from '../../src/domain/actions/audit/activity';
 import { generateCluster, nodeOf } from '../../src/testing/scripted-server/cluster';
 import { serverInfo } from '../../src/testing/scripted-server/replies';

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { AckPolicy, StorageType, type NatsConnection } from 'nats.ws';
-import type { Accounts } from '../../scripts/cluster/accounts.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import type { Accounts } from '../../scripts/cluster/accounts.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { chooseAction } from '../support/action-menu';
 import { goTo } from '../support/console';
 import { logIn } from '../support/login';

@@ -1,11 +1,11 @@
 import type { Page } from '@playwright/test';
 import { cpSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startCluster } from '../../scripts/cluster/cluster.mjs';
-import { request } from '../../scripts/cluster/request.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { startCluster } from '../../scripts/cluster/cluster.ts';
+import { request } from '../../scripts/cluster/request.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import type { WebhookMessage } from '../../src/service/webhook/message';
 import { publishAsApp } from '../../src/testing/account-api';
 import { startReceiver } from '../../src/testing/webhook-receiver';

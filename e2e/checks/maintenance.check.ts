@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { askApp, createStream } from '../../src/testing/account-api';
 import { startReceiver } from '../../src/testing/webhook-receiver';
 import { goTo, pressEnter, waitForHealthy } from '../support/console';

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
-import { launchService } from '../../scripts/service/process.mjs';
-import { demoBuild } from '../../scripts/setup/build.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { launchService } from '../../scripts/service/process.ts';
+import { demoBuild } from '../../scripts/setup/build.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import type { Incident } from '../../src/domain/cluster/diagnosis/incident';
 import { roles, type Rights, type Role } from '../../src/domain/session/access/roles';
 import { scopes } from '../../src/domain/session/access/scopes';

@@ -3,7 +3,7 @@
  * Then each server is restarted. The third judges every finding, from start to end.
  */
 import { setTimeout as observeFor } from 'node:timers/promises';
-import { startTraffic } from '../../scripts/fixture/traffic.mjs';
+import { startTraffic } from '../../scripts/fixture/traffic.ts';
 import { workClient } from '../../src/testing/findings/work-client';
 import * as healthy from '../../src/testing/workloads/healthy';
 import { Shift } from '../../src/testing/workloads/shift';

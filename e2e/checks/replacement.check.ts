@@ -1,6 +1,6 @@
 import { expect, test, type Locator, type Page } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.mjs';
-import { realisticName } from '../../scripts/demo/realistic.mjs';
+import { connectAs } from '../../scripts/demo/client.ts';
+import { realisticName } from '../../scripts/demo/realistic.ts';
 import { askApp, createStream } from '../../src/testing/account-api';
 import { expectClean } from '../support/axe';
 import { goTo } from '../support/console';

@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../scripts/cluster/wait.ts';
 import { startProvider } from '../../src/testing/identity-provider';
 import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { startScriptedServer } from '../../src/testing/scripted-server/scripted-server';

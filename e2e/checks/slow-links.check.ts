@@ -1,11 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { AckPolicy } from 'nats.ws';
-import { startCluster, type Cluster, type ClusterOptions } from '../../scripts/cluster/cluster.mjs';
-import { Relay } from '../../scripts/cluster/relay.mjs';
-import type { LineSpeed } from '../../scripts/cluster/slow-line.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster, type ClusterOptions } from '../../scripts/cluster/cluster.ts';
+import { Relay } from '../../scripts/cluster/relay.ts';
+import type { LineSpeed } from '../../scripts/cluster/slow-line.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import type { FetchResult } from '../../src/domain/account/consume';
 import type { Incident } from '../../src/domain/cluster/diagnosis/incident';
 import type { ServerModel } from '../../src/domain/cluster/model/cluster-model';

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { realisticName } from '../../scripts/demo/realistic.mjs';
+import { realisticName } from '../../scripts/demo/realistic.ts';
 import { askApp, createStream } from '../../src/testing/account-api';
 import { expectClean } from '../support/axe';
 import { goTo } from '../support/console';

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
-import { keepDurableOnline, readChannel, startPublisher } from '../../scripts/streaming/client.mjs';
-import { ensureStreamingServer } from '../../scripts/streaming/ensure.mjs';
-import { startStreamingGroup, type StreamingServers } from '../../scripts/streaming/system.mjs';
+import { keepDurableOnline, readChannel, startPublisher } from '../../scripts/streaming/client.ts';
+import { ensureStreamingServer } from '../../scripts/streaming/ensure.ts';
+import { startStreamingGroup, type StreamingServers } from '../../scripts/streaming/system.ts';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo } from '../support/console';
 import { openStreamingConsole, startMoveTarget, type ConsoleMode } from '../support/streaming';

@@ -1,12 +1,12 @@
 import type { Page } from '@playwright/test';
-import { keepDurableOnline } from '../../scripts/streaming/client.mjs';
-import { leaveDurable, publishMany } from '../../scripts/streaming/fill.mjs';
-import { ensureStreamingServer } from '../../scripts/streaming/ensure.mjs';
+import { keepDurableOnline } from '../../scripts/streaming/client.ts';
+import { leaveDurable, publishMany } from '../../scripts/streaming/fill.ts';
+import { ensureStreamingServer } from '../../scripts/streaming/ensure.ts';
 import {
   startStreamingGroup,
   startStreamingPartitions,
   type StreamingServers,
-} from '../../scripts/streaming/system.mjs';
+} from '../../scripts/streaming/system.ts';
 import { report } from '../../src/testing/bench-results';
 import { expectCleanInBothThemes } from '../support/axe';
 import { goTo } from '../support/console';

@@ -1,6 +1,6 @@
-import { readChannel } from '../../scripts/streaming/client.mjs';
-import { ensureStreamingServer } from '../../scripts/streaming/ensure.mjs';
-import { startStreamingGroup } from '../../scripts/streaming/system.mjs';
+import { readChannel } from '../../scripts/streaming/client.ts';
+import { ensureStreamingServer } from '../../scripts/streaming/ensure.ts';
+import { startStreamingGroup } from '../../scripts/streaming/system.ts';
 import { goTo } from '../support/console';
 import { openStreamingConsole, startMoveTarget } from '../support/streaming';
 import { expect, test } from '../support/test';

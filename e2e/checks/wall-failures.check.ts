@@ -1,11 +1,11 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
-import { choosePort, releasePort } from '../../scripts/cluster/ports.mjs';
-import { servePages } from '../../scripts/serve/page-server.mjs';
-import { serveCluster } from '../../scripts/service/for-cluster.mjs';
-import { demoBuild } from '../../scripts/setup/build.mjs';
+import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
+import { choosePort, releasePort } from '../../scripts/cluster/ports.ts';
+import { servePages } from '../../scripts/serve/page-server.ts';
+import { serveCluster } from '../../scripts/service/for-cluster.ts';
+import { demoBuild } from '../../scripts/setup/build.ts';
 import { report } from '../../src/testing/bench-results';
 import { chooseTriage } from '../support/action-menu';
 import { writeNextBuild } from '../support/next-build';

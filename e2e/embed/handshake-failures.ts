@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { servePages } from '../../scripts/serve/page-server.mjs';
-import { demoBuild } from '../../scripts/setup/build.mjs';
+import { servePages } from '../../scripts/serve/page-server.ts';
+import { demoBuild } from '../../scripts/setup/build.ts';
 import type * as Sdk from '../../src/sdk/conclave-embed';
 import { embed, startHost } from '../support/host';
 import { expect } from '../support/test';

@@ -1,5 +1,5 @@
 import { dirname, join } from 'node:path';
-import { serveCluster } from '../../scripts/service/for-cluster.mjs';
+import { serveCluster } from '../../scripts/service/for-cluster.ts';
 import { expectClean } from '../support/axe';
 import { startFrameService } from '../support/frame-tokens';
 import { writeNextBuild } from '../support/next-build';

@@ -1,9 +1,9 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
-import { launchService } from '../../scripts/service/process.mjs';
-import { demoBuild } from '../../scripts/setup/build.mjs';
+import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
+import { launchService } from '../../scripts/service/process.ts';
+import { demoBuild } from '../../scripts/setup/build.ts';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { startScriptedServer } from '../../src/testing/scripted-server/scripted-server';
 import { chooseTriage } from '../support/action-menu';

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import type { Page } from '@playwright/test';
 import { WebSocketServer } from 'ws';
-import { servePages } from '../../scripts/serve/page-server.mjs';
-import { productionBuild } from '../../scripts/setup/build.mjs';
+import { servePages } from '../../scripts/serve/page-server.ts';
+import { productionBuild } from '../../scripts/setup/build.ts';
 import { logIn } from '../pages/connect-screen';
 import { marked, textsOf, type Witness } from './witness';
 

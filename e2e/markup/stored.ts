@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { headers } from 'nats.ws';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { createStream } from '../../src/testing/account-api';
 import { retryingPublishOptions } from '../../src/testing/new-stream';
 import { nameInWidth } from '../../src/widgets/text-width';

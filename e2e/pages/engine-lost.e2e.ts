@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { realisticServers } from '../../scripts/demo/realistic.mjs';
+import { realisticServers } from '../../scripts/demo/realistic.ts';
 import { goTo, openHealthy, serverRow, waitForHealthy } from '../support/console';
 import { pageOnly } from '../support/mode';
 import { expect, test } from './test';

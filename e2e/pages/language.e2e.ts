@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { readCatalogues } from '../../scripts/messages/catalogues.mjs';
+import { readCatalogues } from '../../scripts/messages/catalogues.ts';
 import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { expectClean } from '../support/axe';
 import { demoAddress, goTo, openHealthy } from '../support/console';

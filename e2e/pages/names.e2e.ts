@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { realisticName, realisticServers, shardName } from '../../scripts/demo/realistic.mjs';
+import { realisticName, realisticServers, shardName } from '../../scripts/demo/realistic.ts';
 import { addStream, nodeOf, type ScriptedCluster } from '../../src/testing/scripted-server/cluster';
 import { realisticCluster } from '../../src/testing/scripted-server/realistic-cluster';
 import { wallPages } from '../../src/widgets/wall/wall-settings';

@@ -1,5 +1,5 @@
-import { servePages } from '../../scripts/serve/page-server.mjs';
-import { demoBuild } from '../../scripts/setup/build.mjs';
+import { servePages } from '../../scripts/serve/page-server.ts';
+import { demoBuild } from '../../scripts/setup/build.ts';
 import { generateCluster } from '../../src/testing/scripted-server/cluster';
 import { pageOnly } from '../support/mode';
 import { scriptedLogin } from '../support/scripted';

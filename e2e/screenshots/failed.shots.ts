@@ -1,10 +1,10 @@
 /** The way from the incident about failed messages to their processing, on a cluster that is not the demo. */
 import { expect, test, type Page } from '@playwright/test';
 import type { NatsConnection } from 'nats.ws';
-import { startCluster } from '../../scripts/cluster/cluster.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { startCluster } from '../../scripts/cluster/cluster.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import { askApp, createStream, publishAsApp } from '../../src/testing/account-api';
 import { chooseAction } from '../support/action-menu';
 import { goTo } from '../support/console';

@@ -1,9 +1,9 @@
 import { expect, test } from '@playwright/test';
-import { startHost as startReferenceHost } from '../../examples/embed/server.mjs';
-import { serviceTokens } from '../../examples/embed/service-tokens.mjs';
-import { choosePort } from '../../scripts/cluster/ports.mjs';
-import { startTraffic } from '../../scripts/fixture/traffic.mjs';
-import { accountUsersOf } from '../../scripts/demo/users.mjs';
+import { startHost as startReferenceHost } from '../../examples/embed/server.ts';
+import { serviceTokens } from '../../examples/embed/service-tokens.ts';
+import { choosePort } from '../../scripts/cluster/ports.ts';
+import { startTraffic } from '../../scripts/fixture/traffic.ts';
+import { accountUsersOf } from '../../scripts/demo/users.ts';
 import { scopes } from '../../src/domain/session/access/scopes';
 import { chooseAction } from '../support/action-menu';
 import { startFrameService } from '../support/frame-tokens';

@@ -1,9 +1,9 @@
 /** A conversion, and the way from the incident about a site to its mirror and back, on two sites that are not the demo. */
 import { expect, test, type Page } from '@playwright/test';
-import { startCluster } from '../../scripts/cluster/cluster.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { startCluster } from '../../scripts/cluster/cluster.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import { askApp, createStream, publishAsApp } from '../../src/testing/account-api';
 import { goTo } from '../support/console';
 import { verdictOf } from '../support/demo';

@@ -1,5 +1,5 @@
-import { realisticName, realisticServers } from '../../scripts/demo/realistic.mjs';
-import { accountUsersOf } from '../../scripts/demo/users.mjs';
+import { realisticName, realisticServers } from '../../scripts/demo/realistic.ts';
+import { accountUsersOf } from '../../scripts/demo/users.ts';
 import { chooseAction } from '../support/action-menu';
 import { goTo, waitForHealthy } from '../support/console';
 import { openRemoval } from '../support/maintenance';

@@ -1,9 +1,9 @@
 /** The pictures of the task pages that need more than the calm shop. */
 import { writeFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
-import { startCluster } from '../../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { startCluster } from '../../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import { createStream, publishAsApp } from '../../src/testing/account-api';
 import { startProvider } from '../../src/testing/identity-provider';
 import { chooseAction } from '../support/action-menu';

@@ -1,5 +1,5 @@
 import { expect, test, type Page } from '@playwright/test';
-import { startTraffic } from '../../scripts/fixture/traffic.mjs';
+import { startTraffic } from '../../scripts/fixture/traffic.ts';
 import { wallPages } from '../../src/widgets/wall/wall-settings';
 import { waitForHealthy } from '../support/console';
 import { startService, stopServices } from '../support/service';

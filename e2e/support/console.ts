@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
-import type { Cluster } from '../../scripts/cluster/cluster.mjs';
-import { realisticName, realisticServers } from '../../scripts/demo/realistic.mjs';
+import type { Cluster } from '../../scripts/cluster/cluster.ts';
+import { realisticName, realisticServers } from '../../scripts/demo/realistic.ts';
 import { isServiceMode } from './mode';
 import { sharedService, type TestServiceOptions } from './service';
 

@@ -4,10 +4,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { endLeftOvers } from '../../scripts/cluster/guardian.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import { root } from '../../scripts/setup/run.mjs';
+import { endLeftOvers } from '../../scripts/cluster/guardian.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
+import { root } from '../../scripts/setup/run.ts';
 import { test as base } from './test';
 
 export interface Demo {
@@ -26,7 +26,7 @@ export const test = base.extend<{ demo: Demo }>({
     const start = async (...args: string[]) => {
       const { path } = await ensureNatsServer({ line: newestLine });
       const env = { ...process.env, CONCLAVE_DEMOS: folder, NATS_SERVER: path };
-      const child = spawn(process.execPath, ['scripts/start.mjs', '--port', '0', ...args], { cwd: root, env });
+      const child = spawn(process.execPath, ['scripts/start.ts', '--port', '0', ...args], { cwd: root, env });
       const ended = once(child, 'exit');
       stop = (signal) => (child.kill(signal), ended);
       let output = '';

@@ -1,6 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
+import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
 import { frameProtocol } from '../../src/domain/session/access/frame-tokens';
 import type { Role } from '../../src/domain/session/access/roles';
 import { scopes, type Scope } from '../../src/domain/session/access/scopes';

@@ -1,7 +1,7 @@
 import type { NatsConnection } from 'nats.ws';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { askUntilAnswered } from '../../scripts/demo/ask.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { askUntilAnswered } from '../../scripts/demo/ask.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
 import type { Cluster } from './world';
 
 /** Number of messages in flight at a time. */

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { FrameLocator, Page } from '@playwright/test';
-import { demoBuild } from '../../scripts/setup/build.mjs';
+import { demoBuild } from '../../scripts/setup/build.ts';
 import type * as Sdk from '../../src/sdk/conclave-embed';
 
 /**

@@ -1,13 +1,13 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
-import { choosePort, releasePort } from '../../scripts/cluster/ports.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import { launchService, type ServiceProcess } from '../../scripts/service/process.mjs';
-import { demoBuild } from '../../scripts/setup/build.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
+import { choosePort, releasePort } from '../../scripts/cluster/ports.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
+import { launchService, type ServiceProcess } from '../../scripts/service/process.ts';
+import { demoBuild } from '../../scripts/setup/build.ts';
 import { createStream, publishAsApp } from '../../src/testing/account-api';
 import { clientUrl } from './service';
 

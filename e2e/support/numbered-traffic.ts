@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { askApp, createStream } from '../../src/testing/account-api';
 import type { Cluster } from './world';
 

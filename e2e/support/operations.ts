@@ -1,5 +1,5 @@
 import { inspect } from 'node:util';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../scripts/cluster/wait.ts';
 import type { Operation, OpName, TopicName } from '../../src/contract/contract';
 import { allFailures } from '../../src/domain/failures/listing';
 import { Codec } from '../../src/engine/codec';

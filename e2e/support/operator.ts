@@ -1,6 +1,6 @@
 import { encodeAccount, encodeOperator, encodeUser } from '@nats-io/jwt';
 import { createAccount, createOperator, createUser } from '@nats-io/nkeys';
-import type { Accounts } from '../../scripts/cluster/accounts.mjs';
+import type { Accounts } from '../../scripts/cluster/accounts.ts';
 import { credentialsFile } from '../../src/testing/user-credentials';
 
 /** An operator and its accounts, as `nsc` would create them. Users have signed credentials instead of passwords. */

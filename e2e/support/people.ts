@@ -1,4 +1,4 @@
-import { runConclave } from '../../scripts/service/process.mjs';
+import { runConclave } from '../../scripts/service/process.ts';
 import type { Role } from '../../src/domain/session/access/roles';
 import type { TestService } from './service';
 import { signIn } from './service-client';

@@ -1,7 +1,7 @@
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { promisify } from 'node:util';
-import { choosePort, releasePort } from '../../scripts/cluster/ports.mjs';
+import { choosePort, releasePort } from '../../scripts/cluster/ports.ts';
 import { afterServices } from './service';
 
 /** Resolves with what it prints, and rejects with its errors. */

@@ -1,4 +1,4 @@
-import { realisticServers, shardName } from '../../scripts/demo/realistic.mjs';
+import { realisticServers, shardName } from '../../scripts/demo/realistic.ts';
 import { mainPages } from './main-pages';
 
 const stream = `streams/%24G/${shardName('ORDER_FULFILLMENT', 0)}`;

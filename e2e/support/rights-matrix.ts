@@ -1,5 +1,5 @@
 import { ExtData } from '@msgpack/msgpack';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../scripts/cluster/wait.ts';
 import type { TopicName } from '../../src/contract/contract';
 import type { JobRequest, JobUpdate } from '../../src/domain/account/client-queries';
 import type { CommandKind, Outcome } from '../../src/domain/actions/commands/command';

@@ -1,5 +1,5 @@
-import { servePages } from '../../scripts/serve/page-server.mjs';
-import { demoBuild, productionBuild } from '../../scripts/setup/build.mjs';
+import { servePages } from '../../scripts/serve/page-server.ts';
+import { demoBuild, productionBuild } from '../../scripts/setup/build.ts';
 import type { ScriptedCluster } from '../../src/testing/scripted-server/cluster';
 import {
   startScriptedServer,

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { request, type IncomingHttpHeaders, type IncomingMessage } from 'node:http';
 import { text } from 'node:stream/consumers';
 import { WebSocket } from 'ws';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../scripts/cluster/wait.ts';
 import type { OpName } from '../../src/contract/contract';
 import { Codec } from '../../src/engine/codec';
 import type { FromEngine } from '../../src/engine/protocol';

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { pageAccess, pageAddress, serviceAccess } from '../../scripts/streaming/access.mjs';
-import type { StreamingServers } from '../../scripts/streaming/system.mjs';
+import { pageAccess, pageAddress, serviceAccess } from '../../scripts/streaming/access.ts';
+import type { StreamingServers } from '../../scripts/streaming/system.ts';
 import { openDemo, waitForOverview } from './console';
 import { sharedService, type TestService } from './service';
 import { startWorld, type World, type WorldOptions } from './world';

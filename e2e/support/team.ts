@@ -1,9 +1,9 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
-import { choosePort, releasePort } from '../../scripts/cluster/ports.mjs';
-import { launchService, runConclave, type ServiceProcess } from '../../scripts/service/process.mjs';
-import { demoBuild } from '../../scripts/setup/build.mjs';
+import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
+import { choosePort, releasePort } from '../../scripts/cluster/ports.ts';
+import { launchService, runConclave, type ServiceProcess } from '../../scripts/service/process.ts';
+import { demoBuild } from '../../scripts/setup/build.ts';
 import { demoCluster } from '../../src/testing/scripted-server/demo-cluster';
 import { startScriptedServer } from '../../src/testing/scripted-server/scripted-server';
 import { scriptedLogin } from './scripted';

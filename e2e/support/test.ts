@@ -1,6 +1,6 @@
 import { test as base } from '@playwright/test';
-import { releaseLogs } from '../../scripts/cluster/kept-logs.mjs';
-import { cpuSeconds } from '../../scripts/test/cpu-time.mjs';
+import { releaseLogs } from '../../scripts/cluster/kept-logs.ts';
+import { cpuSeconds } from '../../scripts/test/cpu-time.ts';
 import { stopServices } from './service';
 
 export { expect } from '@playwright/test';

@@ -1,5 +1,5 @@
-import { demoAccounts } from '../../scripts/cluster/accounts.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import { demoAccounts } from '../../scripts/cluster/accounts.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { createStream } from '../../src/testing/account-api';
 import { startWorld } from './world';
 

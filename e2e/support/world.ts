@@ -1,14 +1,14 @@
-import type { Accounts } from '../../scripts/cluster/accounts.mjs';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
-import { fillDemo } from '../../scripts/fixture/fill.mjs';
-import { realisticOptions } from '../../scripts/demo/realistic.mjs';
-import { startTraffic } from '../../scripts/fixture/traffic.mjs';
-import { pageCredentials } from '../../scripts/demo/users.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine, type Line } from '../../scripts/nats-server/lines.mjs';
-import { servePages } from '../../scripts/serve/page-server.mjs';
-import { demoBuild, productionBuild } from '../../scripts/setup/build.mjs';
+import type { Accounts } from '../../scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
+import { fillDemo } from '../../scripts/fixture/fill.ts';
+import { realisticOptions } from '../../scripts/demo/realistic.ts';
+import { startTraffic } from '../../scripts/fixture/traffic.ts';
+import { pageCredentials } from '../../scripts/demo/users.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine, type Line } from '../../scripts/nats-server/lines.ts';
+import { servePages } from '../../scripts/serve/page-server.ts';
+import { demoBuild, productionBuild } from '../../scripts/setup/build.ts';
 import type { Demo } from './console';
 import { clientUrl } from './service';
 

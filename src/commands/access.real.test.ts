@@ -1,11 +1,11 @@
 import '../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { startCluster, type Cluster, type ClusterOptions } from '../../scripts/cluster/cluster.mjs';
-import { isAtLeast } from '../../scripts/cluster/version.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import type { Line } from '../../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster, type ClusterOptions } from '../../scripts/cluster/cluster.ts';
+import { isAtLeast } from '../../scripts/cluster/version.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import type { Line } from '../../scripts/nats-server/lines.ts';
 import type { Command, Plan } from '../domain/actions/commands/command';
 import { isTransientRefusal } from '../domain/actions/commands/refusal';
 import { accountId, type AccountId } from '../domain/base/ids';

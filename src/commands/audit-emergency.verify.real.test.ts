@@ -1,10 +1,10 @@
 import '../testing/engine/websocket';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.mjs';
-import { request } from '../../scripts/cluster/request.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { startCluster } from '../../scripts/cluster/cluster.ts';
+import { request } from '../../scripts/cluster/request.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
 import type { Command, Plan } from '../domain/actions/commands/command';
 import { domainName, serverName } from '../domain/base/ids';
 import { auditedAccounts } from '../testing/account-worlds';

@@ -1,9 +1,9 @@
 import '../testing/engine/websocket';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
 import type { Command } from '../domain/actions/commands/command';
 import { domainName, serverName } from '../domain/base/ids';
 import { isProblem } from '../domain/cluster/diagnosis/incident';

@@ -1,10 +1,10 @@
 import '../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { isAtLeast } from '../../scripts/cluster/version.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { isAtLeast } from '../../scripts/cluster/version.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
 import { planLeadersOff, stepOf } from '../domain/actions/leaders/leaders';
 import { runSteps } from '../domain/actions/steps/run-steps';
 import type { ChecklistStep, ChecklistStepState } from '../domain/actions/maintenance/checklist';

@@ -1,12 +1,12 @@
 import '../testing/engine/websocket';
 import type { NatsConnection } from 'nats.ws';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { isAtLeast } from '../../scripts/cluster/version.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
-import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { isAtLeast } from '../../scripts/cluster/version.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
+import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
 import type { Command } from '../domain/actions/commands/command';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';
 import { operate } from '../testing/engine/operate';

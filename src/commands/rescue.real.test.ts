@@ -1,11 +1,11 @@
 import '../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { request } from '../../scripts/cluster/request.mjs';
-import { isAtLeast } from '../../scripts/cluster/version.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { request } from '../../scripts/cluster/request.ts';
+import { isAtLeast } from '../../scripts/cluster/version.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
 import type { ClusterRow } from '../contract/features/cluster';
 import { rescueChecks, type Command, type Outcome, type Plan } from '../domain/actions/commands/command';
 import { rescueAfter } from '../domain/actions/rules/meta-rescue';

@@ -1,9 +1,9 @@
 import '../testing/engine/websocket';
 import { afterAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import { unloadedAccountsMarker, type Command } from '../domain/actions/commands/command';
 import { domainName, serverName } from '../domain/base/ids';
 import { peerIdOf } from '../domain/cluster/raft/peer-id';

@@ -1,8 +1,8 @@
 import '../testing/engine/websocket';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { request } from '../../scripts/cluster/request.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { request } from '../../scripts/cluster/request.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
 import { createCommands } from '../commands/create-commands';
 import type { Presence, ServerModel } from '../domain/cluster/model/cluster-model';
 import { leaderOf, operate } from '../testing/engine/operate';

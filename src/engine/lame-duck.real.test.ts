@@ -1,10 +1,10 @@
 import '../testing/engine/websocket';
 import { afterEach, describe, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import { newestStart } from '../domain/actions/maintenance/rolling-restart';
 import { domainName } from '../domain/base/ids';
 import type { ServerMs } from '../domain/base/time';

@@ -1,11 +1,11 @@
 import '../testing/engine/websocket';
 import { rmSync } from 'node:fs';
 import { afterEach, describe, expect, it } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.mjs';
-import { request } from '../../scripts/cluster/request.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { startCluster } from '../../scripts/cluster/cluster.ts';
+import { request } from '../../scripts/cluster/request.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
 import { startTestPage } from '../testing/engine/test-page';
 
 describe('streams created on 2.12 after a downgrade to 2.11', () => {

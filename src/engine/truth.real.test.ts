@@ -1,10 +1,10 @@
 import '../testing/engine/websocket';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { fillDemo } from '../../scripts/fixture/fill.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
-import { size } from '../../scripts/test/sizes.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { fillDemo } from '../../scripts/fixture/fill.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
+import { size } from '../../scripts/test/sizes.ts';
 import { createCommands } from '../commands/create-commands';
 import { failureImpactOf } from '../domain/cluster/failure-impact/failure-impact';
 import type { StreamModel } from '../domain/cluster/model/cluster-model';

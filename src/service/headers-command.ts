@@ -1,7 +1,7 @@
-import { streamingOrigins } from '../domain/session/installation/streaming-setting.mjs';
+import { streamingOrigins } from '../domain/session/installation/streaming-setting.ts';
 import { err, ok, type Result } from '../lib/result';
 import type { StartFailure } from './failure';
-import { framePath, sdkPath, securityHeaders } from './http/headers.mjs';
+import { framePath, sdkPath, securityHeaders } from './http/headers.ts';
 import { readConfigFile } from './settings';
 
 type HeaderSet = Readonly<Record<string, string>>;

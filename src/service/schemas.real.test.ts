@@ -1,8 +1,8 @@
 import '../testing/engine/websocket';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { startCluster } from '../../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import { accountId } from '../domain/base/ids';
 import { maxDescriptorsLength, noSchemas } from '../domain/messages/protobuf/schemas';
 import { startSharedService } from '../testing/shared-service';

@@ -1,8 +1,8 @@
-import type { Cluster } from '../../scripts/cluster/cluster.mjs';
-import type { LoginName } from '../../scripts/cluster/accounts.mjs';
-import { request } from '../../scripts/cluster/request.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import type { Cluster } from '../../scripts/cluster/cluster.ts';
+import type { LoginName } from '../../scripts/cluster/accounts.ts';
+import { request } from '../../scripts/cluster/request.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { retryingPublishOptions } from './new-stream';
 
 /**

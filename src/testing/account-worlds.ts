@@ -1,6 +1,6 @@
 import { encodeAccount, encodeOperator, encodeUser, fmtCreds } from '@nats-io/jwt';
 import { createAccount, createOperator, createUser, type KeyPair } from '@nats-io/nkeys';
-import type { Accounts } from '../../scripts/cluster/accounts.mjs';
+import type { Accounts } from '../../scripts/cluster/accounts.ts';
 import type { Credentials } from '../domain/session/access/credentials';
 import { disableAnonymousSnippet } from '../domain/session/access/snippet';
 

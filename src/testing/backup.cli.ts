@@ -3,10 +3,10 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { isAtLeast } from '../../scripts/cluster/version.mjs';
-import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { isAtLeast } from '../../scripts/cluster/version.ts';
+import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
 import { createCommands } from '../commands/create-commands';
 import { unpackCommand } from '../domain/backups/commands';
 import { accountId, domainName, streamKey, streamName } from '../domain/base/ids';

@@ -1,13 +1,13 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
-import { makeTemporaryFolder } from '../../scripts/cluster/folder.mjs';
-import { startGuardian } from '../../scripts/cluster/guardian.mjs';
-import { choosePorts, releasePort } from '../../scripts/cluster/ports.mjs';
-import { identify } from '../../scripts/cluster/process.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import type { Line } from '../../scripts/nats-server/lines.mjs';
+import { makeTemporaryFolder } from '../../scripts/cluster/folder.ts';
+import { startGuardian } from '../../scripts/cluster/guardian.ts';
+import { choosePorts, releasePort } from '../../scripts/cluster/ports.ts';
+import { identify } from '../../scripts/cluster/process.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import type { Line } from '../../scripts/nats-server/lines.ts';
 import type { HelmPod } from './helm-config';
 
 /** A server with only the flags and the file that it is given: no system user, and no monitoring port. */
@@ -46,7 +46,7 @@ ${text}
     if (this.process?.kill('SIGTERM')) await once(this.process, 'close');
     this.#log = '';
     const args = config === null ? flags : [...flags, '--config', this.#write(config)];
-    // One thread keeps 2.10 out of the race that `startup-race.mjs` describes.
+    // One thread keeps 2.10 out of the race that `startup-race.ts` describes.
     const child = spawn(this.binary, args, { env: { GOMAXPROCS: '1' } });
     this.process = child;
     this.onSpawned();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { size } from '../../scripts/test/sizes.mjs';
+import { size } from '../../scripts/test/sizes.ts';
 import type { Command, Outcome } from '../domain/actions/commands/command';
 import type { CommandFactory } from '../engine/deps';
 import type { TransportError } from '../transport/transport';

@@ -1,5 +1,5 @@
-import type { Cluster } from '../../scripts/cluster/cluster.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import type { Cluster } from '../../scripts/cluster/cluster.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { sampleServers } from './monitoring';
 
 /** Milliseconds. */

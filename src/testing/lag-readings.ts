@@ -1,7 +1,7 @@
 import { ok as assert } from 'node:assert';
-import type { Cluster } from '../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import type { Cluster } from '../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
 import type { ClusterSample } from './monitoring';
 
 export const messagesPerSecond = 300;

@@ -1,12 +1,12 @@
 import './engine/websocket';
 import { connect, type NatsConnection } from 'nats.ws';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import type { Login } from '../../scripts/cluster/accounts.mjs';
-import { startCluster, type Cluster } from '../../scripts/cluster/cluster.mjs';
-import { request } from '../../scripts/cluster/request.mjs';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
+import type { Login } from '../../scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '../../scripts/cluster/cluster.ts';
+import { request } from '../../scripts/cluster/request.ts';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
 import { randomId } from '../lib/random-id';
 import {
   addedUsers,

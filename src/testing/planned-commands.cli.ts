@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { waitFor } from '../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../scripts/nats-server/describe-lines.mjs';
+import { waitFor } from '../../scripts/cluster/wait.ts';
+import { describeLines } from '../../scripts/nats-server/describe-lines.ts';
 import { backupCommands } from '../domain/backups/commands';
 import type { Command } from '../domain/actions/commands/command';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../domain/base/ids';

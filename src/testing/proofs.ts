@@ -1,5 +1,5 @@
 import { TestRunner } from 'vitest';
-import type { Line } from '../../scripts/nats-server/lines.mjs';
+import type { Line } from '../../scripts/nats-server/lines.ts';
 import type { CommandKind, Outcome } from '../domain/actions/commands/command';
 
 /** An action's outcome on real servers. `npm run docs:actions` generates `docs/reference/actions.md` from these. */

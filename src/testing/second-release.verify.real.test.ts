@@ -1,10 +1,10 @@
 import './engine/websocket';
 import { headers } from 'nats.ws';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../scripts/cluster/cluster.mjs';
-import { connectAs } from '../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../scripts/nats-server/lines.mjs';
+import { startCluster } from '../../scripts/cluster/cluster.ts';
+import { connectAs } from '../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../scripts/nats-server/lines.ts';
 import { createCommands } from '../commands/create-commands';
 import { moving, range, sequencesOf } from './engine/move';
 import { simulateStreamingServer, type SimulatedChannel } from './fakes/streaming-server';

@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import type { Cluster } from '../../scripts/cluster/cluster.mjs';
+import type { Cluster } from '../../scripts/cluster/cluster.ts';
 import type { OpName, Ops } from '../contract/contract';
 import type { Result } from '../lib/result';
 import { valueOf } from './nats-home';

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, it, onTestFinished } from 'vitest';
-import { connectAs } from '../../scripts/demo/client.mjs';
+import { connectAs } from '../../scripts/demo/client.ts';
 import { pollMappings } from '../collect/polls/mappings-poll';
 import { consumersOf } from '../domain/cluster/model/stream-consumers';
 import { routeOfSubject, takesAnyOf } from '../domain/config/stream/subject-route';

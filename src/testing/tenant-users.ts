@@ -1,5 +1,5 @@
-import { tenantPermissions } from '../../examples/embed/permissions.mjs';
-import { demoAccounts, type Accounts, type Login } from '../../scripts/cluster/accounts.mjs';
+import { tenantPermissions } from '../../examples/embed/permissions.ts';
+import { demoAccounts, type Accounts, type Login } from '../../scripts/cluster/accounts.ts';
 import { scopes, type Scope } from '../domain/session/access/scopes';
 
 /** A user that is added to the demo's accounts. */

@@ -1,9 +1,9 @@
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.mjs';
-import { runConclave } from '../../../scripts/service/process.mjs';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
+import { runConclave } from '../../../scripts/service/process.ts';
 import { askApp, createStream } from '../../../src/testing/account-api';
 import { afterServices, clientUrl, stopServices } from '../../support/service';
 import { startWorld, type Cluster } from '../../support/world';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from '@playwright/test';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { runConclave } from '../../../scripts/service/process.mjs';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { runConclave } from '../../../scripts/service/process.ts';
 import { createStream } from '../../../src/testing/account-api';
 import { churnStreams } from '../../support/churn';
 import { afterServices, stopServices } from '../../support/service';

@@ -1,5 +1,5 @@
 import { test } from '@playwright/test';
-import { runConclave } from '../../../scripts/service/process.mjs';
+import { runConclave } from '../../../scripts/service/process.ts';
 import { clientUrl, startService, type TestServiceOptions } from '../../support/service';
 import type { Cluster } from '../../support/world';
 

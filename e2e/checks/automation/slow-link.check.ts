@@ -1,6 +1,6 @@
 import { expect, test } from '@playwright/test';
-import { Relay } from '../../../scripts/cluster/relay.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
+import { Relay } from '../../../scripts/cluster/relay.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
 import { createStream } from '../../../src/testing/account-api';
 import { startCountedTraffic } from '../../support/numbered-traffic';
 import { afterServices, stopServices } from '../../support/service';

@@ -1,6 +1,6 @@
 import '../../../src/testing/engine/websocket';
 import { expect } from '@playwright/test';
-import type { Login } from '../../../scripts/cluster/accounts.mjs';
+import type { Login } from '../../../scripts/cluster/accounts.ts';
 import type { Incident } from '../../../src/domain/cluster/diagnosis/incident';
 import { readConfig } from '../../../src/domain/session/installation/config';
 import { startTestPage } from '../../../src/testing/engine/test-page';

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
-import { makeCertificates } from '../../../scripts/cluster/certificates.mjs';
+import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
 import { readCommandLine } from '../../../src/service/command-line';
 import { outputOf, portForProgram, startProgram } from '../../support/programs';
 import { stopServices } from '../../support/service';

@@ -2,8 +2,8 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { expect, test, type Page } from '@playwright/test';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { outputOf } from '../../support/programs';
 import { stopServices } from '../../support/service';
 import { password } from '../../support/team';

@@ -1,6 +1,6 @@
 import { cpSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
-import { onPath } from '../../../scripts/setup/programs.mjs';
+import { onPath } from '../../../scripts/setup/programs.ts';
 import { systemCas } from '../../../src/service/nats/system-cas';
 import { outputOf } from '../../support/programs';
 

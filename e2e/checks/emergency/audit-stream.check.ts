@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { request } from '../../../scripts/cluster/request.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import { rescueAfter } from '../../../src/domain/actions/rules/meta-rescue';
 import { auditedAccounts } from '../../../src/testing/account-worlds';
 import { expectCleanInBothThemes } from '../../support/axe';

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { appendFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { makeTemporaryFolder } from '../../../scripts/cluster/folder.mjs';
+import { makeTemporaryFolder } from '../../../scripts/cluster/folder.ts';
 import { expect } from '../../support/test';
 
 const size = 4 * 2 ** 20;

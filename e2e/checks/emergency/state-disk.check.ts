@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { choosePort } from '../../../scripts/cluster/ports.mjs';
+import { choosePort } from '../../../scripts/cluster/ports.ts';
 import { startReceiver } from '../../../src/testing/webhook-receiver';
 import { chooseTriage } from '../../support/action-menu';
 import { expectCleanInBothThemes } from '../../support/axe';

@@ -1,10 +1,10 @@
 /** Ten everyday tasks, each from the overview. Here every click, every key and every typed value is a step. */
 import type { Locator, Page } from '@playwright/test';
 import { AckPolicy, type NatsConnection } from 'nats.ws';
-import { startApplications } from '../../../scripts/demo/applications.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { pricing } from '../../../scripts/demo/shop/prices.mjs';
-import { askForStock, stockService } from '../../../scripts/demo/shop/stock.mjs';
+import { startApplications } from '../../../scripts/demo/applications.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { pricing } from '../../../scripts/demo/shop/prices.ts';
+import { askForStock, stockService } from '../../../scripts/demo/shop/stock.ts';
 import { createStream } from '../../../src/testing/account-api';
 import { retryingPublishOptions } from '../../../src/testing/new-stream';
 import { goTo, openDemo, serverRow } from '../../support/console';

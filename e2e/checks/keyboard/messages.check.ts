@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { connectAs } from '../../../scripts/demo/client.mjs';
+import { connectAs } from '../../../scripts/demo/client.ts';
 import { askApp } from '../../../src/testing/account-api';
 import type { World } from '../../support/world';
 import { journey } from './journey';

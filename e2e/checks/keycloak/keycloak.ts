@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import { outputOf, portForProgram } from '../../support/programs';
 import { afterServices } from '../../support/service';
 

@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import type { Page } from '@playwright/test';
-import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import type { Cluster } from '../../../scripts/cluster/cluster.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import type { JobUpdate } from '../../../src/domain/account/client-queries';
 import type { ServerModel } from '../../../src/domain/cluster/model/cluster-model';
 import type { SubjectWatchReport } from '../../../src/domain/live-subjects/watch';
@@ -102,7 +102,7 @@ async function besideOthers(world: TwoAccounts, use: () => Promise<unknown>) {
   const request = new Codec().encode({ type: 'req', id: 1, op: 'accountQuery', args: { name: 'message', args } });
   const headers = bearer(world.tokens.get(`operator@${bravo.account}`)!);
   const reads: number[] = [];
-  const reader = new Worker(new URL('../service/steady-reader.mjs', import.meta.url), {
+  const reader = new Worker(new URL('../service/steady-reader.ts', import.meta.url), {
     workerData: { url: administrator.socket.url, headers, request, expected: 'the small message' },
   }).on('message', (ms: number) => reads.push(ms));
   afterServices(() => reader.terminate());

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import { hashToken, newToken } from '../../../src/service/access/credentials';
 import { openDemo } from '../../support/console';
 import { bearer } from '../../support/frame-tokens';

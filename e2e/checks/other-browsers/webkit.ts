@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { choosePort, releasePort } from '../../../scripts/cluster/ports.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { choosePort, releasePort } from '../../../scripts/cluster/ports.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import { afterServices } from '../../support/service';
 import type { Tab } from './tab';
 

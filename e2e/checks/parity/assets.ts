@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
 import { AckPolicy, nanos, type ConsumerConfig, type JetStreamManager, type NatsConnection } from 'nats.ws';
-import { askUntilAnswered } from '../../../scripts/demo/ask.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
+import { askUntilAnswered } from '../../../scripts/demo/ask.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
 import { retryingPublishOptions } from '../../../src/testing/new-stream';
 import type { Cluster, World } from '../../support/world';
 

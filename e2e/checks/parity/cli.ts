@@ -1,5 +1,5 @@
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.mjs';
-import { run } from '../../../scripts/setup/run.mjs';
+import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
+import { run } from '../../../scripts/setup/run.ts';
 import type { Cluster } from '../../support/world';
 
 export interface StreamInfo {

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, type Page } from '@playwright/test';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { shardName } from '../../../scripts/demo/realistic.mjs';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { shardName } from '../../../scripts/demo/realistic.ts';
 import { askApp, createStream } from '../../../src/testing/account-api';
 import { goTo, waitForHealthy } from '../../support/console';
 import { afterServices, startService, stopServices } from '../../support/service';

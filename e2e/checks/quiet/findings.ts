@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from '@playwright/test';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import { createCommands } from '../../../src/commands/create-commands';
 import type { FindingCode } from '../../../src/domain/cluster/diagnosis/codes';
 import type { Finding } from '../../../src/domain/cluster/diagnosis/finding';

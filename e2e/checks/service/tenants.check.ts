@@ -5,8 +5,8 @@ import { readFileSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { expect, test } from '@playwright/test';
 import { AckPolicy } from 'nats.ws';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import type { KeysReport } from '../../../src/domain/buckets/buckets';
 import type { JobReport, JobUpdate } from '../../../src/domain/account/client-queries';
 import type { FetchResult } from '../../../src/domain/account/consume';
@@ -45,7 +45,7 @@ function startReader(url: string) {
   const args = { stream: keyIn(bravo.account, 'bravo_only'), at: { kind: 'sequence', seq: 1 } };
   const request = new Codec().encode({ type: 'req', id: 1, op: 'accountQuery', args: { name: 'message', args } });
   const headers = bearer(world.tokens.get(`operator@${bravo.account}`)!);
-  return new Worker(new URL('steady-reader.mjs', import.meta.url), {
+  return new Worker(new URL('steady-reader.ts', import.meta.url), {
     workerData: { url, headers, request, expected: 'the small message' },
   });
 }

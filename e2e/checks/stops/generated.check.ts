@@ -4,7 +4,7 @@
  */
 import { randomInt } from 'node:crypto';
 import { expect, test, type Page } from '@playwright/test';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import { accountId, domainName, streamKey, streamName } from '../../../src/domain/base/ids';
 import { openServicePage } from '../../../src/testing/service-page';
 import { churnConsumers, churnStreams, interestStream } from '../../support/churn';

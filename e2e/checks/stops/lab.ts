@@ -2,12 +2,12 @@
 import { randomUUID } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Accounts, Login } from '../../../scripts/cluster/accounts.mjs';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import type { Accounts, Login } from '../../../scripts/cluster/accounts.ts';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import { ReplicaLab } from '../../../src/testing/findings/replica-lab';
 import { retryingPublishOptions } from '../../../src/testing/new-stream';
 import { afterServices } from '../../support/service';

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { expect } from '@playwright/test';
 import type { Consumer, JsMsg } from 'nats.ws';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import type { ReceivedMessage } from '../../../scripts/streaming/client.mjs';
-import type { StreamingServers } from '../../../scripts/streaming/system.mjs';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import type { ReceivedMessage } from '../../../scripts/streaming/client.ts';
+import type { StreamingServers } from '../../../scripts/streaming/system.ts';
 import type { Cluster } from '../../support/world';
 import type { LeftDurable } from './old-system';
 

@@ -1,5 +1,5 @@
 import { expect, type Page } from '@playwright/test';
-import { connectAs } from '../../../scripts/demo/client.mjs';
+import { connectAs } from '../../../scripts/demo/client.ts';
 import { askApp, askAs, createStream } from '../../../src/testing/account-api';
 import { holderOf } from '../../../src/testing/monitoring';
 import { retryingPublishOptions } from '../../../src/testing/new-stream';

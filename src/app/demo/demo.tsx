@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import * as v from 'valibot';
-import { streamingEntry } from '../../domain/session/installation/streaming-setting.mjs';
+import { streamingEntry } from '../../domain/session/installation/streaming-setting.ts';
 import { tabStorage } from '../../lib/storage';
 import type { WantedUser } from '../../pages/connect/connect-page';
 import type { EngineClient } from '../../state/engine/engine-client';

@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { screen } from '@testing-library/react';
 import { expect, it, onTestFinished } from 'vitest';
-import { shardName } from '../../../scripts/demo/realistic.mjs';
+import { shardName } from '../../../scripts/demo/realistic.ts';
 import { createCommands } from '../../commands/create-commands';
 import { openConsole, pass, until } from '../../testing/console';
 import { addStream, generateCluster } from '../../testing/scripted-server/cluster';

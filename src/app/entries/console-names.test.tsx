@@ -1,7 +1,7 @@
 // @vitest-environment jsdom
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it } from 'vitest';
-import { realisticServers, shardName } from '../../../scripts/demo/realistic.mjs';
+import { realisticServers, shardName } from '../../../scripts/demo/realistic.ts';
 import { createCommands } from '../../commands/create-commands';
 import { openConsole, until } from '../../testing/console';
 import { addStream, nodeOf } from '../../testing/scripted-server/cluster';

@@ -1,10 +1,10 @@
 import '../../testing/engine/websocket';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { request } from '../../../scripts/cluster/request.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import { accountId, serverName, streamName } from '../../domain/base/ids';
 import type { Observation } from '../../domain/replies/observation';
 import type { RaftNode } from '../../domain/replies/raftz';

@@ -1,10 +1,10 @@
 import '../../testing/engine/websocket';
 import { afterEach, beforeAll, afterAll, expect, it } from 'vitest';
-import { demoAccounts } from '../../../scripts/cluster/accounts.mjs';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { demoAccounts } from '../../../scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import type { AccountQueryFailure } from '../../domain/account/queries';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import type { Result } from '../../lib/result';

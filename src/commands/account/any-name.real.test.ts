@@ -1,11 +1,11 @@
 import '../../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { NatsConnection } from 'nats.ws';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import type { JobRequest } from '../../domain/account/client-queries';
 import { entryOf } from '../../domain/buckets/object-entry';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';

@@ -1,12 +1,12 @@
 import '../../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
 import type { NatsConnection } from 'nats.ws';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { isAtLeast } from '../../../scripts/cluster/version.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import type { JobRequest } from '../../domain/account/client-queries';
 import { fetchLimits, type AckResponse, type DeliveredMessage, type FetchResult } from '../../domain/account/consume';
 import type { Publication } from '../../domain/publishing/publish';

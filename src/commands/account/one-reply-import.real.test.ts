@@ -1,9 +1,9 @@
 import '../../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
-import { demoAccounts } from '../../../scripts/cluster/accounts.mjs';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { demoAccounts } from '../../../scripts/cluster/accounts.ts';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import type { MessagePage } from '../../domain/messages/reading/messages';
 import { operate } from '../../testing/engine/operate';
 import { keyOf } from '../../testing/engine/reading';

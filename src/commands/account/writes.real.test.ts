@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { isAtLeast } from '../../../scripts/cluster/version.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
 import type { JobRequest } from '../../domain/account/client-queries';
 import { entryOf } from '../../domain/buckets/object-entry';
 import { auditLines } from '../../domain/actions/audit/entry';

@@ -1,9 +1,9 @@
 import '../../testing/engine/websocket';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { clientPage } from '../../testing/engine/client-page';
 import { failureQuery, startEchoWorker } from '../../testing/engine/failing';

@@ -1,7 +1,7 @@
 import { headers, type JsMsg } from 'nats.ws';
 import { beforeAll, expect, it, onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
 import { consumerKey, consumerName } from '../../domain/base/ids';
 import { allFailures } from '../../domain/failures/listing';
 import type { ReplayTarget } from '../../domain/failures/resend';

@@ -1,11 +1,11 @@
 import '../../testing/engine/websocket';
 import { AckPolicy, createInbox, headers, type NatsConnection } from 'nats.ws';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { isAtLeast } from '../../../scripts/cluster/version.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import type { JobUpdate } from '../../domain/account/client-queries';
 import { accountId } from '../../domain/base/ids';
 import { traceTree } from '../../domain/live-subjects/trace-tree';

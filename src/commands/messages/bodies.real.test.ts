@@ -2,8 +2,8 @@ import '../../testing/engine/websocket';
 import { headers as natsHeaders } from 'nats.ws';
 import { deflateSync, gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
 import { ask, everything, keyOf, readingCluster } from '../../testing/engine/reading';
 import { createCommands } from '../create-commands';
 

@@ -1,8 +1,8 @@
 import '../../testing/engine/websocket';
 import { beforeAll, expect, it } from 'vitest';
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { isAtLeast } from '../../../scripts/cluster/version.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
 import type { AccountQueryName } from '../../contract/contract';
 import type { MessagePage, PageRequest } from '../../domain/messages/reading/messages';
 import { serverMs } from '../../domain/base/time';

@@ -1,9 +1,9 @@
 import '../../testing/engine/websocket';
 import { gzipSync } from 'node:zlib';
 import { beforeAll, expect, it } from 'vitest';
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { isAtLeast } from '../../../scripts/cluster/version.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
 import type { LinesStepArgs, SearchStep } from '../../domain/messages/reading/message-search';
 import type { Count } from '../../domain/base/count';
 import {

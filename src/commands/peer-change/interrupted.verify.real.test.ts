@@ -1,8 +1,8 @@
 import '../../testing/engine/websocket';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import { streamUpdateOf } from '../../domain/actions/commands/stream-update-of';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import { withRealSettings } from '../../domain/config/stream/temporary';

@@ -1,9 +1,9 @@
 import '../../testing/engine/websocket';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import { moving, range, sequencesOf } from '../../testing/engine/move';
 import { simulateStreamingServer } from '../../testing/fakes/streaming-server';
 import { createCommands } from '../create-commands';

@@ -1,11 +1,11 @@
 import '../../testing/engine/websocket';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { readChannel } from '../../../scripts/streaming/client.mjs';
-import { publishMany } from '../../../scripts/streaming/fill.mjs';
-import { ensureStreamingServer } from '../../../scripts/streaming/ensure.mjs';
-import { startStreamingGroup, type StreamingServers } from '../../../scripts/streaming/system.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import { readChannel } from '../../../scripts/streaming/client.ts';
+import { publishMany } from '../../../scripts/streaming/fill.ts';
+import { ensureStreamingServer } from '../../../scripts/streaming/ensure.ts';
+import { startStreamingGroup, type StreamingServers } from '../../../scripts/streaming/system.ts';
 import { report } from '../../testing/bench-results';
 import { moving } from '../../testing/engine/move';
 import { signInTo } from '../../testing/engine/streaming-sign-in';

@@ -1,6 +1,6 @@
 import * as v from 'valibot';
 import type { StreamingAddress } from '../../domain/session/installation/streaming-address';
-import { streamingClusterId } from '../../domain/session/installation/streaming-setting.mjs';
+import { streamingClusterId } from '../../domain/session/installation/streaming-setting.ts';
 import { preferences } from '../../lib/storage';
 
 export interface MonitorCheck {

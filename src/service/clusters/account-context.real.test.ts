@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.mjs';
-import { choosePort, releasePort } from '../../../scripts/cluster/ports.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
+import { choosePort, releasePort } from '../../../scripts/cluster/ports.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { ActionsModule } from '../../engine/modules/actions/module';
 import { natsHome, valueOf } from '../../testing/nats-home';
 import { temporaryFolder } from '../../testing/state-folder';

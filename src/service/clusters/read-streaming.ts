@@ -1,5 +1,5 @@
 import * as v from 'valibot';
-import { monitorOrigin, streamingClusterId } from '../../domain/session/installation/streaming-setting.mjs';
+import { monitorOrigin, streamingClusterId } from '../../domain/session/installation/streaming-setting.ts';
 import type { StreamingSignIn } from '../../domain/streaming/system/system';
 import { err, ok, type Result } from '../../lib/result';
 import { commaList } from '../comma-list';

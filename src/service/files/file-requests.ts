@@ -3,7 +3,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import type { Remote } from '../clusters/calls';
-import { end } from '../http/respond.mjs';
+import { end } from '../http/respond.ts';
 import { errorCode, unlessMissing } from '../state/files';
 import type { FileCalls } from './file-calls';
 

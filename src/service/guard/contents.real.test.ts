@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import type { AccountQueryRequest } from '../../contract/contract';
 import type { KeyEntry } from '../../domain/buckets/buckets';
 import type { FetchResult } from '../../domain/account/consume';

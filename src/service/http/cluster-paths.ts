@@ -1,9 +1,9 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { ServedClusters } from '../served-cluster';
 import { splitPath } from './place';
-import { targetOf } from './respond.mjs';
+import { targetOf } from './respond.ts';
 import type { RouteDeps } from './routes';
-import { sendFile } from './static-files.mjs';
+import { sendFile } from './static-files.ts';
 
 /**
  * Handles a request for a page whose path does not name one of the clusters. Returns whether it did. The pages of a

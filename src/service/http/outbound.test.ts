@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished } from 'vitest';
-import { makeCertificates } from '../../../scripts/cluster/certificates.mjs';
+import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
 import { systemClock } from '../../engine/system-clock';
 import { ok } from '../../lib/result';
 import { valueOf } from '../../testing/nats-home';

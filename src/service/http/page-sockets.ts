@@ -10,7 +10,7 @@ import type { Gate } from '../access/gate';
 import { holderKey, rightsKey } from '../access/holder';
 import { noTenants } from '../access/refusals';
 import type { ServedClusters } from '../served-cluster';
-import { securityHeaders } from './headers.mjs';
+import { securityHeaders } from './headers.ts';
 import type { PageLine } from './page-line';
 import { placeOf } from './place';
 

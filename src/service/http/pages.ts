@@ -1,6 +1,6 @@
 import { err, ok, type Result } from '../../lib/result';
 import type { StartFailure } from '../failure';
-import { readBuild } from './static-files.mjs';
+import { readBuild } from './static-files.ts';
 
 /** Tells a document to use the service instead of a worker. See `state/engine-home`. */
 const marker = '<meta name="conclave-engine" content="service" />';

@@ -3,7 +3,7 @@ import { goneHeader } from '../../domain/session/installation/served-clusters';
 import { err, ok, type Result } from '../../lib/result';
 import type { HttpRefusal } from '../access/admission';
 import type { ServedCluster, ServedClusters } from '../served-cluster';
-import { targetOf } from './respond.mjs';
+import { targetOf } from './respond.ts';
 
 /** What a request is for. */
 export interface Place {

@@ -1,6 +1,6 @@
 import type { ServerResponse } from 'node:http';
 import type { HttpRefusal } from '../access/admission';
-import { end } from './respond.mjs';
+import { end } from './respond.ts';
 
 export function send(response: ServerResponse, type: string, body: string, status = 200): void {
   response.writeHead(status, { 'Content-Type': type, 'Cache-Control': 'no-store' }).end(body);

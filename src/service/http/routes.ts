@@ -17,13 +17,13 @@ import type { ServedCluster, ServedClusters } from '../served-cluster';
 import type { Walls } from '../walls/walls';
 import { serveWalls } from '../walls/walls-route';
 import { serveOutsideClusters } from './cluster-paths';
-import { securityHeaders } from './headers.mjs';
+import { securityHeaders } from './headers.ts';
 import type { PageSockets } from './page-sockets';
 import { placeOf, type HttpCall } from './place';
 import { redirect, refuse, send, sendJson } from './reply';
-import { end } from './respond.mjs';
+import { end } from './respond.ts';
 import { serveSession } from './session-route';
-import { sendFile } from './static-files.mjs';
+import { sendFile } from './static-files.ts';
 
 export interface RouteDeps extends TokensRouteDeps {
   /** The built pages. They hold no data, and are what tells a browser how to sign in, so anyone may load them. */

@@ -11,7 +11,7 @@ import { parseJson } from '../state/json-file';
 import type { PageSockets } from './page-sockets';
 import type { HttpCall } from './place';
 import { refuse } from './reply';
-import { end } from './respond.mjs';
+import { end } from './respond.ts';
 
 const maxProofBytes = 1024;
 /** Anyone can start such a request, so it may not hold its connection for long (ms). */

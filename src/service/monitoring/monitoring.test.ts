@@ -4,7 +4,7 @@ import { createServer, type RequestListener, type Server } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { makeCertificates } from '../../../scripts/cluster/certificates.mjs';
+import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
 import type { Clock } from '../../domain/base/clock';
 import { recordingTerminal } from '../../testing/monitored-cluster';
 import { hastyClock, valueOf } from '../../testing/nats-home';

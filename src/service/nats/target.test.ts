@@ -2,7 +2,7 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { makeCertificates } from '../../../scripts/cluster/certificates.mjs';
+import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
 import { natsHome, valueOf } from '../../testing/nats-home';
 import { newUser } from '../../testing/user-credentials';
 import { resolveAccountTarget, resolveTarget, targetName, type TargetFlags } from './target';

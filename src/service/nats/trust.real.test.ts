@@ -1,9 +1,9 @@
 import { dirname, join } from 'node:path';
 import { generate } from 'selfsigned';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { expectCliConnects } from '../../testing/cli-connects';
 import { dialFailure, dialTarget, natsHome, valueOf } from '../../testing/nats-home';
 import { resolveTarget } from './target';

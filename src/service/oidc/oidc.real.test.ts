@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { makeTemporaryFolder } from '../../../scripts/cluster/folder.mjs';
-import { choosePort, releasePort } from '../../../scripts/cluster/ports.mjs';
+import { makeTemporaryFolder } from '../../../scripts/cluster/folder.ts';
+import { choosePort, releasePort } from '../../../scripts/cluster/ports.ts';
 import { systemClock } from '../../engine/system-clock';
 import { finishSignIn, startProvider, usualBehaviour } from '../../testing/identity-provider';
 import { recordingTerminal } from '../../testing/monitored-cluster';

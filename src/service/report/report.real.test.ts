@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { makeCertificates } from '../../../scripts/cluster/certificates.mjs';
+import { makeCertificates } from '../../../scripts/cluster/certificates.ts';
 import { serverName } from '../../domain/base/ids';
 import { UsageModule } from '../../engine/modules/usage/module';
 import { prepareBareServers } from '../../testing/bare-server';

@@ -1,7 +1,7 @@
 import '../../testing/engine/websocket';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import { createCommands } from '../../commands/create-commands';
 import { memoryInventoryStore } from '../../engine/storage/inventory-store';
 import { memoryKnownClusterStore } from '../../engine/storage/known-cluster-store';

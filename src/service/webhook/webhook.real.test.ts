@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { request } from '../../../scripts/cluster/request.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import { createCommands } from '../../commands/create-commands';
 import { operate } from '../../testing/engine/operate';
 import { temporaryFolder } from '../../testing/state-folder';

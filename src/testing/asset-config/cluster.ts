@@ -1,9 +1,9 @@
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { mayPass } from '../../../scripts/demo/ask.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { request } from '../../../scripts/cluster/request.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { mayPass } from '../../../scripts/demo/ask.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import { clusterName, domainName, serverName } from '../../domain/base/ids';
 import type { ServerModel } from '../../domain/cluster/model/cluster-model';
 import { placementContext } from '../../domain/cluster/placement/constraints';

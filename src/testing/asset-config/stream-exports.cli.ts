@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
 import { shellCommand } from '../../domain/base/shell';
 import { parseVersion } from '../../domain/base/version';
 import { jsonText } from '../../domain/config/schema/json-text';

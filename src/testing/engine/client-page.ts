@@ -1,4 +1,4 @@
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import type { AccountQueries, AccountQueryName } from '../../contract/contract';
 import type { JobId, JobUpdate } from '../../domain/account/client-queries';
 import type { AccountQueryFailure } from '../../domain/account/queries';

@@ -1,9 +1,9 @@
 import type { NatsConnection } from 'nats.ws';
-import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import type { Cluster } from '../../../scripts/cluster/cluster.ts';
+import { isAtLeast } from '../../../scripts/cluster/version.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { accountId, domainName } from '../../domain/base/ids';
 import type { MoveChoices, MoveRequest, MoveRun } from '../../domain/streaming/move/move';
 import type { StreamingSignIn } from '../../domain/streaming/system/system';

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import type { Cluster } from '../../../scripts/cluster/cluster.ts';
+import { request } from '../../../scripts/cluster/request.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import type { ClusterRow } from '../../contract/features/cluster';
 import type { SequencePort } from '../../domain/actions/steps/run-steps';
 import type { Command, Outcome, Plan } from '../../domain/actions/commands/command';

@@ -1,10 +1,10 @@
 import { headers as natsHeaders, type JetStreamPublishOptions, type NatsConnection } from 'nats.ws';
 import { afterAll, afterEach, beforeAll, expect } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import type { AccountQueries, AccountQueryName } from '../../contract/contract';
 import type { PageRequest } from '../../domain/messages/reading/messages';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';

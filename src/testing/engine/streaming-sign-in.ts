@@ -1,4 +1,4 @@
-import type { StreamingServers } from '../../../scripts/streaming/system.mjs';
+import type { StreamingServers } from '../../../scripts/streaming/system.ts';
 import type { StreamingSignIn } from '../../domain/streaming/system/system';
 
 export function signInTo(

@@ -1,10 +1,10 @@
 import './websocket';
 import type { JetStreamManager, NatsConnection } from 'nats.ws';
 import { afterAll, beforeAll } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import type { Publication } from '../../domain/publishing/publish';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import type { CommandFactory } from '../../engine/deps';

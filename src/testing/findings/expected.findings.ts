@@ -1,10 +1,10 @@
 import { expect, onTestFinished, test } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { fillDemo } from '../../../scripts/fixture/fill.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { request } from '../../../scripts/cluster/request.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { fillDemo } from '../../../scripts/fixture/fill.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { createCommands } from '../../commands/create-commands';
 import type { ExpectedAsset } from '../../domain/actions/expected/rows';
 import { startupGracePeriod } from '../../domain/cluster/assembly/forget';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { localMs } from '../../domain/base/time';
 import { isIntended, isProblem, type TriageRequest } from '../../domain/cluster/diagnosis/incident';
 import { DiagnosisModule } from '../../engine/modules/diagnosis/module';

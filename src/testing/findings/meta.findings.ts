@@ -1,9 +1,9 @@
 import { afterEach, expect, it } from 'vitest';
-import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.mjs';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
+import { request } from '../../../scripts/cluster/request.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import { isProblem, type Incident } from '../../domain/cluster/diagnosis/incident';
 import type { Thresholds } from '../../domain/session/installation/thresholds';

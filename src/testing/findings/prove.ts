@@ -1,6 +1,6 @@
 import { appendFileSync, mkdirSync } from 'node:fs';
 import { expect } from 'vitest';
-import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import type { Cluster } from '../../../scripts/cluster/cluster.ts';
 import type { ConnectRequest } from '../../contract/features/sign-in';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Finding, Severity } from '../../domain/cluster/diagnosis/finding';

@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, type TestContext } from 'vitest';
-import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.mjs';
-import { Relay } from '../../../scripts/cluster/relay.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
+import { Relay } from '../../../scripts/cluster/relay.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import { createCommands } from '../../commands/create-commands';
 import { isProblem } from '../../domain/cluster/diagnosis/incident';
 import { describeFinding } from '../../text/findings/finding-text';

@@ -1,9 +1,9 @@
 import { test } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { request } from '../../../scripts/cluster/request.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import { watchFindings } from './prove';
 
 /** Streams whose state a server does not simply read back from its messages. */

@@ -1,5 +1,5 @@
 import '../engine/websocket';
-import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import type { Cluster } from '../../../scripts/cluster/cluster.ts';
 import type { ConnectRequest } from '../../contract/features/sign-in';
 import type { EngineDeps } from '../../engine/deps';
 import { startTestPage } from '../engine/test-page';

@@ -1,9 +1,9 @@
 import '../engine/websocket';
 import type { Msg } from 'nats.ws';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster, type Cluster } from '../../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Severity } from '../../domain/cluster/diagnosis/finding';
 import { watchFindings } from './prove';

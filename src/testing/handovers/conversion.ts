@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import { jetstream } from '@nats-io/jetstream';
 import type { NatsConnection } from '@nats-io/transport-node';
 import { expect, onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import { accountId, domainName, streamKey, streamName } from '../../domain/base/ids';
 import type { ConversionChoices, Handover } from '../../domain/handovers/handover';
 import type { HandoverPlan } from '../../domain/handovers/plan';

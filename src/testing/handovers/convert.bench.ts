@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, it, onTestFinished } from 'vitest';
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
-import { run } from '../../../scripts/setup/run.mjs';
+import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
+import { run } from '../../../scripts/setup/run.ts';
 import { report } from '../bench-results';
 import { keyOf } from './conversion';
 import { startLab } from './lab';

@@ -1,8 +1,8 @@
 import { jetstream } from '@nats-io/jetstream';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { conversionSteps } from '../../domain/handovers/course';
 import { Launcher } from '../findings/launcher';
 import { buildGoWorker } from '../resend/applications';

@@ -1,6 +1,6 @@
 /** Interrupts a conversion at a chosen step, and lets it go on. */
 import { expect } from 'vitest';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import type { HandoverChoices } from '../../domain/handovers/handover';
 import { connectNatsJs } from '../resend/applications';
 import { keyOf } from './conversion';

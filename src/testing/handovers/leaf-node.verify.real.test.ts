@@ -1,6 +1,6 @@
 import { jetstream } from '@nats-io/jetstream';
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { connectNatsJs } from '../resend/applications';
 import { keyOf } from './conversion';
 import { startLab } from './lab';

@@ -1,8 +1,8 @@
 /** A server that is down or restarts during a conversion can be reported as current, although its replica lacks messages. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { request } from '../../../scripts/cluster/request.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { ReplicaLab } from '../findings/replica-lab';
 import { buildGoWorker } from '../resend/applications';
 import { Conversion, keyOf } from './conversion';

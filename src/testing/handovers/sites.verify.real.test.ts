@@ -1,6 +1,6 @@
 import { jetstream } from '@nats-io/jetstream';
 import { expect, it } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import type { HandoverChoices } from '../../domain/handovers/handover';
 import { connectNatsJs } from '../resend/applications';
 import { keyOf } from './conversion';

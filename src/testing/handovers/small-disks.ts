@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, onTestFinished } from 'vitest';
-import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import type { Cluster } from '../../../scripts/cluster/cluster.ts';
 import type { Launcher } from '../findings/launcher';
 
 /** Moves each server's data to a disk of this size, which outlasts its restarts. Returns a function that enlarges them. */

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
-import { size } from '../../../scripts/test/sizes.mjs';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
+import { size } from '../../../scripts/test/sizes.ts';
 import { DiagnosisModule } from '../../engine/modules/diagnosis/module';
 import { EchoModule } from '../../engine/modules/echo/module';
 import { serveCluster } from '../monitored-cluster';

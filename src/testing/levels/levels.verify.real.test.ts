@@ -1,11 +1,11 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
-import type { Accounts } from '../../../scripts/cluster/accounts.mjs';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import type { Accounts } from '../../../scripts/cluster/accounts.ts';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { request } from '../../../scripts/cluster/request.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import { serverName } from '../../domain/base/ids';
 import { replicaBytes } from '../../domain/cluster/model/replica-size';
 import { ClusterModule } from '../../engine/modules/cluster/module';

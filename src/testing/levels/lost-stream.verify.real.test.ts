@@ -1,6 +1,6 @@
 import { rmSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { Knowledge } from '../../domain/actions/expected/knowledge';
 import { clientOf } from '../recipes/client';
 import { bareServers } from '../recipes/servers';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { serverName } from '../../domain/base/ids';
 import { clientOf } from '../recipes/client';
 import { bareServers } from '../recipes/servers';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
 import { serveCluster } from '../monitored-cluster';
 import { clientOf } from '../recipes/client';
 import { bareServers, type BareServer } from '../recipes/servers';

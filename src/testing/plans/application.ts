@@ -1,7 +1,7 @@
 /** The publisher and the workers of a case. They write down what the servers acknowledged. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Msg } from 'nats.ws';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import {
   placementOn,
   readerSettings,

@@ -1,5 +1,5 @@
 /** A card makes a random case of one action, or of one setting. Rounds deal them from a shuffled deck. */
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
+import { isAtLeast } from '../../../scripts/cluster/version.ts';
 import type { Random } from '../asset-config/random';
 import {
   randomScene,

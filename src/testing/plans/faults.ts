@@ -1,7 +1,7 @@
 /** Kills servers at the moments that a round's fault asks for. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { request } from '../../../scripts/cluster/request.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import { tagsOf, victim } from './case';
 import type { Kill } from './evidence';
 import type { Round } from './rounds';

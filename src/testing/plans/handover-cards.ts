@@ -1,5 +1,5 @@
 /** The cards for conversions and failovers. */
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
+import { isAtLeast } from '../../../scripts/cluster/version.ts';
 import type { Random } from '../asset-config/random';
 import { times, type Card } from './cards';
 import { randomScene, type Retention, type StreamScene } from './case';

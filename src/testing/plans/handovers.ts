@@ -1,5 +1,5 @@
 /** Takes a conversion, a failover or the return of an origin through its plan to the outcome, with the service's code. */
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import type { Outcome } from '../../domain/actions/commands/command';
 import { controlsOf, currentLeg, whereabouts } from '../../domain/handovers/course';
 import { streamPlace } from '../../domain/base/ids';

@@ -1,7 +1,7 @@
 /** Turns a case's wish into Conclave's command, and takes it through the plan to the outcome. */
 import { Events } from 'nats.ws';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
 import { rescueChecks, type Command, type Plan } from '../../domain/actions/commands/command';
 import { isTransientRefusal, type RefusalReason } from '../../domain/actions/commands/refusal';
 import { serverName } from '../../domain/base/ids';

@@ -1,7 +1,7 @@
 /** Plays one round on a new cluster: set up, plan, run under traffic and the fault, come to rest, judge. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import type { CommandFactory } from '../../engine/deps';
 import { Application } from './application';
 import type { PlanCase } from './case';

@@ -1,5 +1,5 @@
 /** A restore is the one action that a job sends, with the data of a backup. */
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import { restoreCommand, restoreDraftOf } from '../../domain/backups/restore-draft';
 import type { Outcome, Plan } from '../../domain/actions/commands/command';
 import { ended, follow } from '../engine/client-page';

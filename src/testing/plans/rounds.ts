@@ -1,5 +1,5 @@
 /** Deals the cases of a seed into rounds. A round has a cluster of its own, on which its cases run side by side. */
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
+import { isAtLeast } from '../../../scripts/cluster/version.ts';
 import { Random } from '../asset-config/random';
 import { deck, firstCards, outageCards, peerCards, plain, restoreCards, type Card } from './cards';
 import { shuffled, type Needs, type PlanCase, type PlainKind } from './case';

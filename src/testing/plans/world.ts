@@ -1,11 +1,11 @@
 /** Four real servers, a client of the account `APP`, and Conclave's engine as an administrator. */
 import '../engine/websocket';
 import { expect } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import type { Outcome, Plan } from '../../domain/actions/commands/command';
 import { rescueAfter } from '../../domain/actions/rules/meta-rescue';
 import { streamPlace, type StreamKey } from '../../domain/base/ids';

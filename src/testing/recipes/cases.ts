@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import { systemUserRecipe, type Setup } from '../../domain/session/access/recipes';
 import { hashPlaceholder } from '../../domain/session/access/snippet';
 import { helmConfig } from '../helm-config';

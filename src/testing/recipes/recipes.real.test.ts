@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
-import { testedLines } from '../../../scripts/nats-server/tested-lines.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
+import { testedLines } from '../../../scripts/nats-server/tested-lines.ts';
 import { requestOwnUser } from '../../collect/access/own-user';
 import { setupOf } from '../../domain/session/access/recipes';
 import { dialTarget, natsHome, valueOf } from '../nats-home';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { beforeAll, describe, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { systemUserRecipe } from '../../domain/session/access/recipes';
 import { userKeys } from '../../domain/session/access/user-keys';
 import { natsHome } from '../nats-home';

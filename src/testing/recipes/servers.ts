@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import { prepareBareServers } from '../bare-server';
 
 export type { BareServer } from '../bare-server';

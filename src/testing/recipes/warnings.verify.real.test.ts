@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { accountId } from '../../domain/base/ids';
 import { monitoringRecipe, systemUserRecipe } from '../../domain/session/access/recipes';
 import { accessSnippet, hashPlaceholder } from '../../domain/session/access/snippet';

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
-import { request } from '../../../scripts/cluster/request.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { request } from '../../../scripts/cluster/request.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import { peerIdOf } from '../../domain/cluster/raft/peer-id';
 import { serverName } from '../../domain/base/ids';

@@ -1,5 +1,5 @@
-import type { ClusterOptions } from '../../../scripts/cluster/cluster.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import type { ClusterOptions } from '../../../scripts/cluster/cluster.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import type { Finding } from '../../domain/cluster/diagnosis/finding';
 import type { Operator } from './operator';
 import type { Stage } from './stage';

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { request } from '../../../scripts/cluster/request.mjs';
+import { request } from '../../../scripts/cluster/request.ts';
 import { Launcher } from '../findings/launcher';
 import { smallBlocks } from '../findings/replica-lab';
 import { join } from 'node:path';

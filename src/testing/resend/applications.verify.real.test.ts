@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../../scripts/nats-server/describe-lines.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { describeLines } from '../../../scripts/nats-server/describe-lines.ts';
 import { buildGoWorker, connectNatsJs, type WorkerKind } from './applications';
 import { firstLeader, Outage, type OutageCase } from './outage';
 import { startServedCluster, type ResendLab } from './served-cluster';

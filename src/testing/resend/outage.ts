@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import type { NatsConnection } from '@nats-io/transport-node';
 import { expect } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import { accountId, consumerKey, consumerName, domainName, streamKey, streamName } from '../../domain/base/ids';
 import { localMs } from '../../domain/base/time';
 import { allFailures } from '../../domain/failures/listing';

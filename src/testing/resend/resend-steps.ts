@@ -1,4 +1,4 @@
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
 import type { OpName, Ops } from '../../contract/contract';
 import { allFailures, type FailureFilter, type FailureListing } from '../../domain/failures/listing';
 import type { ResendChoices, ResendPlan, ResendRequest, ResendSource } from '../../domain/failures/resend';

@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
-import { run } from '../../../scripts/setup/run.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
+import { run } from '../../../scripts/setup/run.ts';
 import { report } from '../bench-results';
 import { buildGoWorker, connectNatsJs } from './applications';
 import { Outage } from './outage';

@@ -1,4 +1,4 @@
-import { demoStreams } from '../../../scripts/fixture/assets.mjs';
+import { demoStreams } from '../../../scripts/fixture/assets.ts';
 import { addStream, generateCluster, type ScriptedCluster } from './cluster';
 
 const servers = ['n1', 'n2', 'n3', 'n4', 'n5'];

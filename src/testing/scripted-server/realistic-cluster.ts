@@ -1,4 +1,4 @@
-import { realisticName, realisticServers, realisticWorkload } from '../../../scripts/demo/realistic.mjs';
+import { realisticName, realisticServers, realisticWorkload } from '../../../scripts/demo/realistic.ts';
 import { addStream, generateCluster, nodeOf, type ScriptedCluster } from './cluster';
 
 /** A simulated version of `npm start -- --realistic`. Its R1 streams are on the last server. */

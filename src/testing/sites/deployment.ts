@@ -1,10 +1,10 @@
 /** Two regions with gateways, two edges whose links can be cut, and accounts that import from APP. */
-import type { Accounts, LoginName } from '../../../scripts/cluster/accounts.mjs';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../../scripts/demo/client.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import type { Accounts, LoginName } from '../../../scripts/cluster/accounts.ts';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import { connectAs } from '../../../scripts/demo/client.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import type { FlowCase, FlowSite } from './flow-cases';
 
 /** The server to which a site's applications connect. All streams of `west` are on that one. */

@@ -1,7 +1,7 @@
 import '../engine/websocket';
 import { onTestFinished } from 'vitest';
-import { waitFor } from '../../../scripts/cluster/wait.mjs';
-import type { StreamingServers } from '../../../scripts/streaming/system.mjs';
+import { waitFor } from '../../../scripts/cluster/wait.ts';
+import type { StreamingServers } from '../../../scripts/streaming/system.ts';
 import type { StreamingSignIn, StreamingSystem } from '../../domain/streaming/system/system';
 import { StreamingModule } from '../../engine/modules/streaming/module';
 import type { ModuleContext } from '../../engine/session/module';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { verificationLab } from './lab';
 
 it('verifies a stream as an ordinary user, and leaves a work queue alone', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { testedLines } from '../../../scripts/nats-server/tested-lines.mjs';
+import { testedLines } from '../../../scripts/nats-server/tested-lines.ts';
 import type { Command } from '../../domain/actions/commands/command';
 import { damagedOn, leaderOf } from '../../domain/actions/preconditions/group';
 import { nextRepairStep, type RepairWay } from '../../domain/actions/rules/repair';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { testedLines } from '../../../scripts/nats-server/tested-lines.mjs';
+import { testedLines } from '../../../scripts/nats-server/tested-lines.ts';
 import { verdictOf } from '../../domain/runs/verification';
 import { englishTranslator } from '../../text/english';
 import { describeFinding, guideSteps } from '../../text/findings/finding-text';

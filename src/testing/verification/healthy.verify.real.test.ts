@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { testedLines } from '../../../scripts/nats-server/tested-lines.mjs';
+import { testedLines } from '../../../scripts/nats-server/tested-lines.ts';
 import { readerPrefix } from '../../domain/cluster/verification/readers';
 import { second } from '../findings/work-client';
 import { verificationLab } from './lab';

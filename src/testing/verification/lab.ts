@@ -3,9 +3,9 @@ import { readdirSync, readFileSync, rmSync, statSync, truncateSync, writeFileSyn
 import { join } from 'node:path';
 import { headers } from 'nats.ws';
 import { expect, onTestFinished } from 'vitest';
-import { startCluster, type ClusterOptions } from '../../../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import type { Line } from '../../../scripts/nats-server/lines.mjs';
+import { startCluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import type { Line } from '../../../scripts/nats-server/lines.ts';
 import { VerificationModule } from '../../engine/modules/verification/module';
 import type { ServiceFlags } from '../../service/command-line';
 import { runVerifyCommand } from '../../service/verify-command';

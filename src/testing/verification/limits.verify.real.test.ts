@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest';
-import type { Accounts } from '../../../scripts/cluster/accounts.mjs';
-import { Relay } from '../../../scripts/cluster/relay.mjs';
-import { testedLines } from '../../../scripts/nats-server/tested-lines.mjs';
+import type { Accounts } from '../../../scripts/cluster/accounts.ts';
+import { Relay } from '../../../scripts/cluster/relay.ts';
+import { testedLines } from '../../../scripts/nats-server/tested-lines.ts';
 import { second } from '../findings/work-client';
 import { verificationLab } from './lab';
 

@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, it } from 'vitest';
-import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.mjs';
-import { newestLine } from '../../../scripts/nats-server/lines.mjs';
+import { ensureNatsCli } from '../../../scripts/nats-cli/ensure.ts';
+import { newestLine } from '../../../scripts/nats-server/lines.ts';
 import { report } from '../bench-results';
 import { verificationLab } from './lab';
 

@@ -1,8 +1,8 @@
 import '../engine/websocket';
 import type { Msg } from 'nats.ws';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { startCluster } from '../../../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { startCluster } from '../../../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import type { MessageBalance } from '../../domain/cluster/balance/balance';
 import { watchFindings } from '../findings/prove';
 import { second, workClient, type WorkClient } from '../findings/work-client';

@@ -1,4 +1,4 @@
-import { isAtLeast } from '../../../scripts/cluster/version.mjs';
+import { isAtLeast } from '../../../scripts/cluster/version.ts';
 import type { Random } from '../asset-config/random';
 import { second } from '../findings/work-client';
 

@@ -2,7 +2,7 @@ import { get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from 'mqtt';
 import type { Msg } from 'nats.ws';
-import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import type { Cluster } from '../../../scripts/cluster/cluster.ts';
 import { second, type WorkClient } from '../findings/work-client';
 import type { Shift } from './shift';
 

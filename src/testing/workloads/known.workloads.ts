@@ -2,7 +2,7 @@ import { cpSync, rmSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Msg } from 'nats.ws';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
 import type { FindingCode } from '../../domain/cluster/diagnosis/codes';
 import type { Severity } from '../../domain/cluster/diagnosis/finding';
 import { cleanUpAfterEach } from '../clean-up';

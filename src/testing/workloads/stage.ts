@@ -1,8 +1,8 @@
 import { vi } from 'vitest';
-import type { Accounts, LoginName } from '../../../scripts/cluster/accounts.mjs';
-import { startCluster, type ClusterOptions } from '../../../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../../../scripts/nats-server/ensure.mjs';
-import { lines, newestLine } from '../../../scripts/nats-server/lines.mjs';
+import type { Accounts, LoginName } from '../../../scripts/cluster/accounts.ts';
+import { startCluster, type ClusterOptions } from '../../../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../../../scripts/nats-server/ensure.ts';
+import { lines, newestLine } from '../../../scripts/nats-server/lines.ts';
 import type { Thresholds } from '../../domain/session/installation/thresholds';
 import { workClient } from '../findings/work-client';
 

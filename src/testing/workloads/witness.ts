@@ -1,6 +1,6 @@
 import '../engine/websocket';
 import { expect, vi } from 'vitest';
-import type { Cluster } from '../../../scripts/cluster/cluster.mjs';
+import type { Cluster } from '../../../scripts/cluster/cluster.ts';
 import type { ConnectRequest } from '../../contract/features/sign-in';
 import { consumerKey, consumerName } from '../../domain/base/ids';
 import type { ConsumerBalance, StreamBalance } from '../../domain/cluster/balance/balance';

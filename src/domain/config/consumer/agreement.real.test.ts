@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { isAtLeast } from '../../../../scripts/cluster/version.mjs';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
-import { newestLine, type Line } from '../../../../scripts/nats-server/lines.mjs';
-import { size } from '../../../../scripts/test/sizes.mjs';
+import { isAtLeast } from '../../../../scripts/cluster/version.ts';
+import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
+import { newestLine, type Line } from '../../../../scripts/nats-server/lines.ts';
+import { size } from '../../../../scripts/test/sizes.ts';
 import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '../../../testing/asset-config/cluster';
 import { blamedConsumerFields } from '../../../testing/asset-config/consumer-blame';
 import { brokenConsumer, consumerBreakages } from '../../../testing/asset-config/consumer-breakages';

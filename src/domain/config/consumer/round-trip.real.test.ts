@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
+import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
 import { startConfigTestbed, type ConfigTestbed } from '../../../testing/asset-config/cluster';
 import { consumerSamples, moreConsumerSamples } from '../../../testing/asset-config/consumer-samples';
 import { testbedLimits } from '../../../testing/asset-config/stream-world';

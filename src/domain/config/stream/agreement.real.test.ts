@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { isAtLeast } from '../../../../scripts/cluster/version.mjs';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
-import { newestLine } from '../../../../scripts/nats-server/lines.mjs';
-import { size } from '../../../../scripts/test/sizes.mjs';
+import { isAtLeast } from '../../../../scripts/cluster/version.ts';
+import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
+import { newestLine } from '../../../../scripts/nats-server/lines.ts';
+import { size } from '../../../../scripts/test/sizes.ts';
 import { startConfigTestbed, type ConfigTestbed, type JetStreamApiResult } from '../../../testing/asset-config/cluster';
 import { Random } from '../../../testing/asset-config/random';
 import { anyStream, brokenStream } from '../../../testing/asset-config/random-stream';

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { afterAll, expect, it } from 'vitest';
-import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.mjs';
+import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.ts';
 import { accountId } from '../../base/ids';
 import { accessSnippet } from './snippet';
 

@@ -2,11 +2,11 @@ import * as v from 'valibot';
 import type { AuditPolicy, AuditTarget } from './audit-target';
 import type { ConfigFault, ConfigFieldFault } from './config-fault';
 import { parseConfig } from './config-text';
-import { embedSetting } from './embed-setting.mjs';
+import { embedSetting } from './embed-setting.ts';
 import { maybeAudit } from './maybe-audit';
 import { defaultPollLimits, pollBudgetSetting, type PollLimits } from './poll-limits';
 import type { StreamingAddress } from './streaming-address';
-import { streamingEntry, streamingSetting } from './streaming-setting.mjs';
+import { streamingEntry, streamingSetting } from './streaming-setting.ts';
 import { readThreshold, thresholdTable, type ThresholdName, type Thresholds } from './thresholds';
 
 /** This installation's settings, from the `config.json` next to the page. */

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { startCluster, type Cluster } from '../../../../scripts/cluster/cluster.mjs';
-import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.mjs';
-import { newestLine } from '../../../../scripts/nats-server/lines.mjs';
+import { startCluster, type Cluster } from '../../../../scripts/cluster/cluster.ts';
+import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.ts';
+import { newestLine } from '../../../../scripts/nats-server/lines.ts';
 import { createCommands } from '../../../commands/create-commands';
 import type { Command } from '../../../domain/actions/commands/command';
 import { createConsumerAgain, createStreamAgain } from '../../../domain/actions/expected/create-again';

@@ -1,6 +1,6 @@
 import { beforeAll, expect, it } from 'vitest';
-import { waitFor } from '../../../../scripts/cluster/wait.mjs';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
+import { waitFor } from '../../../../scripts/cluster/wait.ts';
+import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
 import { createCommands } from '../../../commands/create-commands';
 import type { OpName, Ops } from '../../../contract/contract';
 import { consumerKey, consumerName } from '../../../domain/base/ids';

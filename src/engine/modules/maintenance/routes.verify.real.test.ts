@@ -1,11 +1,11 @@
 import '../../../testing/engine/websocket';
 import { expect, it, onTestFinished } from 'vitest';
-import { startCluster } from '../../../../scripts/cluster/cluster.mjs';
-import { waitFor } from '../../../../scripts/cluster/wait.mjs';
-import { connectAs } from '../../../../scripts/demo/client.mjs';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.mjs';
-import { newestLine, type Line } from '../../../../scripts/nats-server/lines.mjs';
+import { startCluster } from '../../../../scripts/cluster/cluster.ts';
+import { waitFor } from '../../../../scripts/cluster/wait.ts';
+import { connectAs } from '../../../../scripts/demo/client.ts';
+import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.ts';
+import { newestLine, type Line } from '../../../../scripts/nats-server/lines.ts';
 import { createCommands } from '../../../commands/create-commands';
 import { pageHolder } from '../../../domain/actions/maintenance/stop-grant';
 import { serverName } from '../../../domain/base/ids';

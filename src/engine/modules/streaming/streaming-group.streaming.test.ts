@@ -1,8 +1,8 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { ensureStreamingServer } from '../../../../scripts/streaming/ensure.mjs';
-import { startStreamingGroup } from '../../../../scripts/streaming/system.mjs';
+import { ensureStreamingServer } from '../../../../scripts/streaming/ensure.ts';
+import { startStreamingGroup } from '../../../../scripts/streaming/system.ts';
 import { forThisTest, signInTo, watchSystem } from '../../../testing/streaming/watched-system';
 
 const { path: binary } = await ensureStreamingServer();

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { startCluster } from '../../../../scripts/cluster/cluster.mjs';
-import { describeLines } from '../../../../scripts/nats-server/describe-lines.mjs';
-import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.mjs';
-import { ensureStreamingServer } from '../../../../scripts/streaming/ensure.mjs';
-import { leaveDurable, publishMany } from '../../../../scripts/streaming/fill.mjs';
-import { startStreamingGroup, startStreamingPartitions } from '../../../../scripts/streaming/system.mjs';
+import { startCluster } from '../../../../scripts/cluster/cluster.ts';
+import { describeLines } from '../../../../scripts/nats-server/describe-lines.ts';
+import { ensureNatsServer } from '../../../../scripts/nats-server/ensure.ts';
+import { ensureStreamingServer } from '../../../../scripts/streaming/ensure.ts';
+import { leaveDurable, publishMany } from '../../../../scripts/streaming/fill.ts';
+import { startStreamingGroup, startStreamingPartitions } from '../../../../scripts/streaming/system.ts';
 import { startTestPage } from '../../../testing/engine/test-page';
 import { forThisTest, signInTo, watchSystem } from '../../../testing/streaming/watched-system';
 

@@ -1,0 +1,12 @@
+/** Checks the message catalogues against each other, against the glossary, and against the code that uses them. */
+import { readCatalogues } from './messages/catalogues.ts';
+import { checkMessages } from './messages/check.ts';
+import { readSources } from './messages/sources.ts';
+import { root } from './setup/run.ts';
+
+const catalogues = readCatalogues(`${root}/src/text/catalogues`);
+const problems = checkMessages(catalogues, readSources(root));
+
+console.log([...catalogues].map(([language, messages]) => `${language}: ${messages.size} messages`).join(', '));
+for (const problem of problems) console.error(problem);
+process.exitCode = problems.length === 0 ? 0 : 1;

@@ -1,0 +1,28 @@
+/** The faults of the shop's workers. */
+import type { Cluster } from '../../cluster/cluster.ts';
+import { askUntilAnswered } from '../ask.ts';
+import { connectAs } from '../client.ts';
+import { announce, newOrder } from '../shop/orders.ts';
+import type { Troubles } from '../shop/troubles.ts';
+import type { Fault } from './faults.ts';
+
+export const slowWorker = (troubles: Troubles): Fault => ({
+  isActive: () => troubles.isPackingSlow,
+  cause: () => void (troubles.isPackingSlow = true),
+  mend: () => void (troubles.isPackingSlow = false),
+});
+
+/** A payment whose amount is a text. The payment service rejects it until it reaches `max_deliver`, or the service is mended. */
+export const failingMessage = (cluster: Cluster, troubles: Troubles): Fault => ({
+  isActive: () => troubles.rejectsTextAmounts,
+  async cause() {
+    const running = cluster.servers.filter(({ kind, state }) => kind === 'member' && state === 'running');
+    if (running.length === 0) throw new Error('no server is running: start one first');
+    const connection = await connectAs(cluster, 'orders', running, 'voucher-import');
+    const payment = { ...newOrder(), paymentMethod: 'voucher', totalCents: '24,90' };
+    const send = () => announce(connection, 'payments.charge.voucher', payment);
+    troubles.rejectsTextAmounts = true;
+    await askUntilAnswered('PAYMENTS stores the message', send, 10_000).finally(() => connection.close());
+  },
+  mend: () => void (troubles.rejectsTextAmounts = false),
+});

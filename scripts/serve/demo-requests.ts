@@ -1,0 +1,87 @@
+import { createHash, timingSafeEqual } from 'node:crypto';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { end } from '../../src/service/http/respond.ts';
+
+export interface Demo {
+  /** New at each start; the printed URL carries it in its fragment, which no browser sends. */
+  code: string;
+  /**
+   * Of
+   *   the running cluster.
+   */
+  credentials: () => { name: string; urls: string[]; logins: Record<string, object>; accounts?: object[] };
+  /**
+   * Carries out a command of the panel, if one is given, and
+   *   resolves with the state of the servers and faults. Rejects with the reason if the command is refused or fails.
+   */
+  panel?: (command: unknown) => Promise<object>;
+}
+
+/**
+ * Wrong codes after which all requests are refused. 128 bits cannot be guessed, but there is no reason to allow
+ * attempts.
+ */
+const maxWrongCodes = 20;
+const maxBodyBytes = 1024;
+
+const credentialsPath = '/demo/credentials';
+export const demoPaths = [credentialsPath, '/demo/panel'];
+
+/**
+ * Serves the demo's credentials and its panel, only by POST from a same-origin page that knows the code. The credentials
+ * never appear in a file or a query string.
+ */
+export function demoRequests(demo: Demo) {
+  let wrongCodes = 0;
+  /**
+   * @param origins of this server
+   * @param path one of `demoPaths`
+   */
+  return async (request: IncomingMessage, response: ServerResponse, origins: readonly string[], path: string) => {
+    if (request.method !== 'POST') return end(response, 405, 'Only POST is allowed.');
+    if (!origins.includes(request.headers.origin ?? ''))
+      return end(response, 403, 'Only same-origin requests are allowed.');
+    if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) return end(response, 415, 'JSON only.');
+    let body = '';
+    request.setEncoding('utf8');
+    for await (const chunk of request) {
+      body += chunk;
+      if (body.length > maxBodyBytes) return end(response, 413, 'The request is too long.');
+    }
+    if (wrongCodes >= maxWrongCodes) return end(response, 429, 'Too many wrong codes. Start the demo again.');
+    const { code, command } = fieldsOf(body);
+    if (!isCode(code, demo.code)) {
+      wrongCodes += 1;
+      return end(response, 403, 'This is not the code of the running demo. Use the URL that it printed last.');
+    }
+    if (path === credentialsPath)
+      return sendJson(response, { ...demo.credentials(), ...(demo.panel && { hasPanel: true }) });
+    if (demo.panel === undefined) return end(response, 404, 'This demo has no panel.');
+    try {
+      sendJson(response, await demo.panel(command));
+    } catch (error) {
+      end(response, 409, error instanceof Error ? error.message : String(error));
+    }
+  };
+}
+
+function sendJson(response: ServerResponse, value: object) {
+  response.setHeader('Content-Type', 'application/json; charset=utf-8');
+  response.setHeader('Cache-Control', 'no-store');
+  response.end(JSON.stringify(value));
+}
+
+function fieldsOf(body: string): { code?: unknown; command?: unknown } {
+  try {
+    return Object(JSON.parse(body));
+  } catch {
+    return {};
+  }
+}
+
+function isCode(given: unknown, code: string) {
+  if (typeof given !== 'string') return false;
+  // Hashed, because constant-time comparison requires equal lengths.
+  const [a, b] = [given, code].map((text) => createHash('sha256').update(text).digest());
+  return a !== undefined && b !== undefined && timingSafeEqual(a, b);
+}

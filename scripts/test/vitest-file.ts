@@ -1,0 +1,32 @@
+/**
+ * Runs before each unit test file: records the file's cost for `vitest-reporter.ts`, keeps the servers' logs of a
+ * failure, and resets stubs so that nothing leaks into the next file.
+ */
+import { setImmediate } from 'node:timers/promises';
+import { afterAll, vi, type RunnerTask } from 'vitest';
+import { releaseLogs } from '../cluster/kept-logs.ts';
+import { cpuSeconds } from './cpu-time.ts';
+
+const before = cpuSeconds();
+
+// A runner that is interrupted leaves its workers running, and with them their servers. Vitest disables `process.exit`.
+const end = () => process.kill(process.pid, 'SIGKILL');
+process.on('disconnect', end);
+
+// A busy machine can stall for longer than the default of 1 s.
+if ('document' in globalThis) (await import('@testing-library/react')).configure({ asyncUtilTimeout: 30_000 });
+
+const hasFailed = (task: RunnerTask): boolean =>
+  task.result?.state === 'fail' || ('tasks' in task && task.tasks.some(hasFailed));
+
+afterAll(async ({}, file) => {
+  process.off('disconnect', end);
+  releaseLogs(hasFailed(file) ? `test-results/servers/${file.name}` : null);
+  vi.unstubAllGlobals();
+  vi.unstubAllEnvs();
+  vi.useRealTimers();
+  // React may have scheduled effects, which need the window that is removed after a process's last file.
+  await setImmediate();
+  const now = cpuSeconds();
+  if (before !== undefined && now !== undefined) Object.assign(file.meta, { cpuSeconds: now - before });
+});
